@@ -12,6 +12,7 @@ const files = {
   "app.json": '{\n"debug": true,\n"cache": false,\n"small": 1,\n"large": 8,\n"zones": ["a", "b"]\n}',
   "run.tftpl": `#!/bin/sh\nstart --size \${size}\n%{ if size == "large" }\ngrow\n%{ endif }\nwait 5\n`,
   "init.tftpl": "ssh_keys: [${key}]\nfiles:\n  - content: |\n      Port 22\n      Forward yes\n",
+  "values.yaml": "script: |\n  set -e\n  echo one\n  exit 0\nconfig: |\n  server:\n    port: 80\nnote: >\n  a\n  b\n",
   "teams/dev.csv": "name\nann\n",
   "teams/ops.csv": "name\nbob\n",
   "terraform.tfvars": 'size = "small"\na = "one"\nb = "two"\nc = "three"\nkey = "rsa"',
@@ -147,4 +148,17 @@ it("finds a line inside a block of a YAML template", async () => {
 
 it("does not take a word of a template's key for the new value", async () => {
   expect(await summaryAfter(init, "terraform.tfvars", "rsa", "ssh-dsa")).not.toContain("init.tftpl:");
+});
+
+it.each([
+  ["an edited line", "one", "two", 3],
+  ["a repeated line", "exit 0", "set -e\n  exit 0", 4],
+  ["a value of an inner document", "80", "81", 7],
+  ["the block that has lost a line", "  echo one\n", "", 1],
+  ["a folded block", "  b", "  c", 8],
+])("names %s in a YAML file with blocks of text", async (_, old, next, line) => {
+  for (const value of ['[file("values.yaml")]', 'yamldecode(file("values.yaml"))']) {
+    const summary = await summaryAfter(`input = ${value}`, "values.yaml", old, next);
+    expect(summary.match(/values\.yaml\S*/g)).toEqual([`values.yaml:${line}`]);
+  }
 });

@@ -7,9 +7,14 @@ export interface Entry {
   readonly tree: DataTree;
 }
 
+export interface AddedEntry extends Entry {
+  /** Set for a document or script that replaces another. */
+  readonly oldText?: string | undefined;
+}
+
 /** The scalars of two values. Texts that differ are among `added`, and so are the new scalars inside them. */
 export interface Differences {
-  readonly added: Entry[];
+  readonly added: AddedEntry[];
   readonly removed: Entry[];
   readonly kept: Entry[];
 }
@@ -51,10 +56,14 @@ function compare(old: Entry | undefined, next: Entry | undefined, found: Differe
   else if (old && next && old.tree.kind !== "scalar" && old.tree.kind === next.tree.kind) {
     for (const [before, after] of pairs(old, next)) compare(before, after, found);
   } else {
-    record(found.added, next);
     const inner = old && next && decoded(old.tree, next.tree);
-    if (inner) compare({ path: old.path, tree: inner[0] }, { path: next.path, tree: inner[1] }, found);
-    else record(found.removed, old);
+    if (inner) {
+      found.added.push({ ...next, oldText: old.tree.text });
+      compare({ path: old.path, tree: inner[0] }, { path: next.path, tree: inner[1] }, found);
+    } else {
+      record(found.added, next);
+      record(found.removed, old);
+    }
   }
 }
 

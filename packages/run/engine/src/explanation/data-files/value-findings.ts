@@ -2,7 +2,7 @@
 import { groupBy } from "@landform/diagnostics";
 import { existence } from "../../evaluate/selector.js";
 import type { FileUse } from "../use.js";
-import { agreement, type Differences, type Entry, entriesIn, scalarsIn } from "./data-entries.js";
+import { type AddedEntry, agreement, type Differences, type Entry, entriesIn, scalarsIn } from "./data-entries.js";
 import { documentIn, treeOfLines } from "./data-tree.js";
 import { best, candidateAt, type Finding, hasWords, type Selection, wordsOf } from "./selections.js";
 import { templateLineOf } from "./template-lines.js";
@@ -80,7 +80,11 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
       const isTraced = use.doubt === undefined && (isSelected || fit(each) > 0);
       const isCertain = isOnlyOne && isTraced && lead(each) > 0 && tree.text !== old;
       const finding = { ...candidateAt(use, each), evidence: "new-value", isCertain } as const;
-      if (use.read.kind !== "file" || use.read.template === undefined) return finding;
+      if (use.read.kind !== "file") return finding;
+      if (use.read.template === undefined) {
+        const line = newLineInBlock(use.read.text ?? "", tree.line, change);
+        return line === undefined ? finding : { ...finding, line };
+      }
       const source = templateLineOf(use.read.template, use.read.text ?? "", tree.line);
       const fresh = wordsOf(text).filter((word) => !wordsOf(old).includes(word));
       const isLiteral = (word: string): boolean => hasWords(source?.literal, word);
@@ -92,6 +96,18 @@ function newLines(selections: readonly Selection[], { added, removed, kept }: Di
       return { ...finding, isCertain: isCertain && fresh.every(isLiteral) };
     });
   });
+}
+
+/** The first new line of a text that `file` has as a YAML block, below the line `header`. Undefined if lines were only deleted. */
+function newLineInBlock(file: string, header: number, { tree, oldText }: AddedEntry): number | undefined {
+  if (oldText === undefined || tree.text === undefined) return undefined;
+  const [before, after] = [oldText.split("\n"), tree.text.split("\n")];
+  const isShorter = after.length < before.length;
+  const known = new Set(before);
+  const at = after.findIndex((line, index) => (isShorter ? !known.has(line) : line !== before[index]));
+  // A folded or quoted text has other line breaks in the file.
+  const isThere = at >= 0 && file.split(/\r\n?|\n/)[header + at]?.trim() === after[at]?.trim();
+  return isThere ? header + at + 1 : undefined;
 }
 
 /** The one collection of the selection that a removed value was in, or else the selection itself. */
