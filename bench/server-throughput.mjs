@@ -1,0 +1,44 @@
+// Compares how many trivial runs a minute one worker finishes with this build and with another. The two take turns.
+// Usage: node bench/server-throughput.mjs OTHER/bin/landform [ROUNDS]
+// Jobs run as other users, so everybody must be able to read both builds.
+import path from "node:path";
+import { Deployment, range, smallConfiguration } from "../tests/kit/deployment/deployment.mjs";
+import { median } from "../tests/kit/median.mjs";
+
+const [otherProgram, rounds = "9"] = process.argv.slice(2);
+if (otherProgram === undefined) {
+  console.error("Name the bin/landform of the build to compare with.");
+  process.exit(1);
+}
+
+const runsPerRound = 20;
+let generation = 0;
+const measureOwn = await deploy({});
+const measureOther = await deploy({ program: path.resolve(otherProgram) });
+const ratios = [];
+for (const _ of range(Number(rounds))) {
+  const [own, other] = [await measureOwn(), await measureOther()];
+  ratios.push(own / other);
+  console.log(`${own.toFixed(0)} runs a minute, and ${other.toFixed(0)} with the other build`);
+}
+const [least, middle, most] = [Math.min(...ratios), median(ratios), Math.max(...ratios)].map((each) => each.toFixed(2));
+console.log(`median ratio ${middle}, from ${least} to ${most}`);
+process.exit(0);
+
+/** Resolves to a function that measures one round, in runs a minute. */
+async function deploy(options) {
+  const deployment = await Deployment.start(options);
+  await deployment.startWorker();
+  const archive = deployment.pack(smallConfiguration);
+  const workspaces = await Promise.all(range(10).map((index) => deployment.createWorkspace(`busy${index}`, archive)));
+  const measure = async () => {
+    const startedAt = performance.now();
+    for (const index of range(runsPerRound))
+      await deployment.queueRun(workspaces[index % workspaces.length], { generation: ++generation });
+    await deployment.allApplied();
+    return (runsPerRound * 60_000) / (performance.now() - startedAt);
+  };
+  // The first round creates the states and opens the connections.
+  await measure();
+  return measure;
+}
