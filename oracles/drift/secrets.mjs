@@ -14,7 +14,7 @@ const { values: options, positionals } = parseArgs({
 });
 const { pick } = createRandom(Number(options.seed));
 const { looksSecret, stringsWithKeyNames } = await importSource(
-  "packages/repository/edits/src/secrets/looks-secret.ts",
+  "packages/language/lint/src/secrets/looks-secret.ts",
 );
 const { variableValues } = await importSource("oracles/drift/variable-values.mjs");
 

@@ -1,11 +1,10 @@
 import { type AddressPattern, matchesPattern } from "@landform/addrs";
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
+import { isNamedSecret, looksSecret, randomWords, stringsUnderSecretNames } from "@landform/lint/secrets";
 import { createSecretMasker, isPlainWord, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import { hasSensitive, type ObjectSchema, shapeOf } from "@landform/schema";
 import { type Data, identifierNames, parseDocument, stringsIn, textAt, toPlainJson } from "../plain/data.js";
-import { isNamedSecret, looksSecret, stringsUnderSecretNames } from "../secrets/looks-secret.js";
-import { randomWords } from "../secrets/random-text.js";
 import type { FoundObject } from "./objects/found-object.js";
 import type { ManagedObjects } from "./objects/managed-objects.js";
 import type { AdoptingRoot } from "./session.js";

@@ -1,8 +1,7 @@
 import { sourceLookup } from "@landform/hcl";
+import { isNamedSecret, isNameOfPublicValue, looksSecret } from "@landform/lint/secrets";
 import { createSecretMasker } from "@landform/plan";
 import type { FileChange } from "../files/draft.js";
-import { isNamedSecret, looksSecret } from "../secrets/looks-secret.js";
-import { isNameOfPublicValue } from "../secrets/secret-names.js";
 import type { DriftFile } from "./result.js";
 
 /** The known secrets, and the tests with which secrets are masked in the diff of a file. */

@@ -1,5 +1,6 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import { containsMarked, isSecret, plainKey, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
+import { looksSecret, type NamedText, nameOfElement, nameOfMember, stringsWithKeyNames } from "@landform/lint/secrets";
 import {
   createSecretMasker,
   type OutsideChange,
@@ -12,13 +13,6 @@ import { hasSensitive, markSensitive } from "@landform/schema";
 import { decodeObject } from "@landform/state";
 import { toPlainJson, toPlainObject } from "../plain/data.js";
 import type { Planned } from "../proof/planned.js";
-import {
-  looksSecret,
-  type NamedText,
-  nameOfElement,
-  nameOfMember,
-  stringsWithKeyNames,
-} from "../secrets/looks-secret.js";
 import { knownIdsOf } from "../secrets/outside-secrets.js";
 import { listOf, pathsWhere, primitiveText, type Step, valueAtPath } from "./values/parts.js";
 

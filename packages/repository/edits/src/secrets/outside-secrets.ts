@@ -2,9 +2,9 @@
 
 import { type Value, withoutMarksDeep } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
+import { looksSecret, stringsWithKeyNames } from "@landform/lint/secrets";
 import type { Plan } from "@landform/plan";
 import { identifierNames, textAt, toPlainObject } from "../plain/data.js";
-import { looksSecret, stringsWithKeyNames } from "./looks-secret.js";
 
 /** The strings that were added to objects outside Terraform, and that look like secrets. */
 export function secretsInDriftedValues(plan: Plan): readonly string[] {

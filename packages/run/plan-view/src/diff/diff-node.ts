@@ -19,11 +19,19 @@ interface DiffBase {
 /** The difference inside a string. `encodings` are those that were undone, the outermost first. */
 export type TextDiff = { readonly encodings: readonly ("base64" | "JSON" | "YAML")[] } & (
   | { readonly kind: "data"; readonly data: DiffNode }
-  /** `isFormatting`: both texts hold the same data. */
-  | { readonly kind: "lines"; readonly lines: readonly DiffLine[]; readonly isFormatting: boolean }
+  | {
+      readonly kind: "lines";
+      readonly lines: readonly DiffLine[];
+      /** Both texts hold the same data. */
+      readonly isFormatting: boolean;
+      /** The unchanged lines have been emptied, and are only counted. */
+      readonly hasOnlyChanges?: boolean;
+    }
 );
 
 export type DiffLine = readonly [action: DiffAction, text: string];
+
+export const hiddenValue = "(sensitive value)";
 
 export const formattingNote = "only formatting, comments or key order differ";
 

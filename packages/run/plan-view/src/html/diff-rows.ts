@@ -159,9 +159,10 @@ function structuredRows(node: Primitive, place: RowContext): readonly DiffRow[] 
 
 function textRows(text: TextDiff, outer: RowContext): readonly DiffRow[] {
   const place = { ...outer, path: outer.path + text.encodings.map((encoding) => `(${encoding})`).join("") };
-  if (text.kind === "data") return rowsOf(text.data, place);
+  if (text.kind === "data")
+    return rowsOf(text.data, place).filter(({ action }) => action !== "no-op" || !text.encodings.includes("base64"));
   const note: Lines = text.isFormatting ? [["folded", `(${formattingNote})`]] : [];
-  return [{ ...place, action: "update", lines: [...note, ...escaped(foldLines(text.lines))] }];
+  return [{ ...place, action: "update", lines: [...note, ...escaped(foldLines(text))] }];
 }
 
 type Lines = NonNullable<DiffRow["lines"]>;

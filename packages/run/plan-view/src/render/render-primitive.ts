@@ -25,7 +25,7 @@ function renderTextDiff(node: PrimitiveNode, text: TextDiff, context: RenderCont
   const body =
     text.kind === "data"
       ? renderNode(text.data, inner) + replaceNote(node.forcesReplacement, context)
-      : heredoc(node, foldLines(text.lines).map(lineText), inner) + note;
+      : heredoc(node, foldLines(text).map(lineText), inner) + note;
   if (text.encodings.length === 0) return body;
   return [
     text.encodings.map((encoding) => `${encoding.toLowerCase()}encode(`).join(""),

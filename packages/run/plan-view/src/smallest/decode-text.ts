@@ -15,7 +15,7 @@ export function decodeBase64(text: string): string | undefined {
   const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
   const decoded = new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
   const isBinary = /[^\P{Cc}\s]|\ufffd/u.test(decoded);
-  if (isBinary || decoded.includes("PRIVATE KEY-----")) return undefined;
+  if (isBinary) return undefined;
   return decoded.trim().includes("\n") || decodeJson(decoded) !== undefined ? decoded : undefined;
 }
 

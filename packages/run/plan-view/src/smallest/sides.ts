@@ -129,3 +129,7 @@ export function nameOf(element: DiffNode): string | undefined {
     names.find((name): name is string => typeof name === "string" && name !== "") ?? (metadata && nameOf(metadata))
   );
 }
+
+export function isKubernetesSecret(node: DiffNode): boolean {
+  return primitiveOf(partsOf(node).get("kind")) === "Secret";
+}

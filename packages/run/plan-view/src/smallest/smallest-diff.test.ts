@@ -61,9 +61,7 @@ it("folds what stays in a comment's diff", () => {
           ~ v = {
               ~ script = base64encode(
                   ~ <<-EOT
-                        # (3 unchanged lines hidden)
-                        d
-                        e
+                        # (5 unchanged lines hidden)
                       - run 1
                       + run 2
                     EOT

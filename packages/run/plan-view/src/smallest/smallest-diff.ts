@@ -6,7 +6,8 @@ import type { DiffNode, TextDiff } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
 import { decodeBase64, decodeJson, decodeYaml, longestDecoded } from "./decode-text.js";
 import { matchElements } from "./match-elements.js";
-import { actionOfParts, isBlank, isHidden, partsOf, primitiveOf, sideOf, withParts } from "./sides.js";
+import { screenDecoded } from "./screen-decoded.js";
+import { actionOfParts, isBlank, isHidden, isKubernetesSecret, partsOf, sideOf, withParts } from "./sides.js";
 
 /**
  * The diff that reviews show in place of Terraform's: elements are paired by name or likeness, and texts are compared by
@@ -44,7 +45,7 @@ function refine(node: DiffNode, outer: Comparing): DiffNode {
 
 /** The data of a Kubernetes secret is base64 without a mark. */
 function within(node: DiffNode, outer: Comparing): Comparing {
-  return primitiveOf(partsOf(node).get("kind")) === "Secret" ? { ...outer, mayReveal: () => false } : outer;
+  return isKubernetesSecret(node) ? { ...outer, mayReveal: () => false } : outer;
 }
 
 /** Join an old and a new side into one diff. */
@@ -160,7 +161,7 @@ function compareTexts(before: string, after: string, comparing: Comparing): Text
   if (yaml) return asData("YAML", yaml.every(({ length }) => length === 1) ? yaml.map(([only]) => only) : yaml);
   const plain = both(decodeBase64);
   const inner = plain?.every(comparing.mayReveal) && compareTexts(plain[0], plain[1], comparing);
-  if (inner) return { ...inner, encodings: ["base64", ...inner.encodings] };
+  if (inner) return { ...screenDecoded(inner), encodings: ["base64", ...inner.encodings] };
   if (!before.includes("\n") && !after.includes("\n")) return undefined;
   return { kind: "lines", encodings: [], lines: lines(), isFormatting: false };
 }

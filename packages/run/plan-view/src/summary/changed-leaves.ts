@@ -1,6 +1,6 @@
 import { escapeLine, formatCount, groupBy, quoted } from "@landform/diagnostics";
 import { formatJson, type Json, jsonEqual } from "@landform/json-output";
-import { type DiffLine, type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
+import { type DiffLine, type DiffNode, formattingNote, hiddenValue, type TextDiff } from "../diff/diff-node.js";
 import { attributeName, quotedKey } from "../render/layout.js";
 import { isBlank, isHidden, nameOf, partsOf, primitiveOf } from "../smallest/sides.js";
 import { smallestDiff } from "../smallest/smallest-diff.js";
@@ -32,7 +32,7 @@ function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
       return jsonEqual(node.before, node.after) ? whole() : leaf(transition(node.before, node.after));
     case "sensitive":
     case "sensitiveBlock":
-      return leaf("(sensitive value)");
+      return leaf(hiddenValue);
     case "writeOnly":
       return [];
     case "unknown":
@@ -110,7 +110,7 @@ function wholeElements(elements: readonly DiffNode[], sign: "+" | "-"): readonly
 function brief(side: DiffNode, depth = 0): string {
   if (side.kind === "primitive") return shown(side.after ?? side.before);
   if (side.kind === "unknown") return "(known after apply)";
-  if (isHidden(side) || side.kind === "writeOnly") return "(sensitive value)";
+  if (isHidden(side) || side.kind === "writeOnly") return hiddenValue;
   const isSequence = side.kind === "list" || side.kind === "set";
   const isName = (part: DiffNode): number => Number(part.kind === "primitive" && primitiveOf(part) === nameOf(side));
   const parts = [...partsOf(side)].filter(([, part]) => isSequence || !isBlank(part));
@@ -151,6 +151,7 @@ const longestValue = 40;
 const context = 12;
 
 function transition(before: Json, after: Json): string {
+  if (before === hiddenValue && after === hiddenValue) return hiddenValue;
   if (typeof before !== "string" || typeof after !== "string") {
     const [old, next] = [shown(before), shown(after)];
     return old === next ? `${formatJson(before)} → ${formatJson(after)}` : `${old} → ${next}`;
@@ -165,7 +166,7 @@ function transition(before: Json, after: Json): string {
 /** Many providers keep numbers in strings, so those have no quotes. A long string is cut to a part from `start`. */
 function shown(value: Json, start?: number): string {
   if (typeof value !== "string") return formatJson(value);
-  if (/^\d{1,15}$/.test(value)) return value;
+  if (value === hiddenValue || /^\d{1,15}$/.test(value)) return value;
   return escapeLine(quoted(start === undefined ? withoutMiddle(value) : partFrom(value, start)));
 }
 

@@ -8,6 +8,7 @@ import { writtenAt } from "../../context/extra-files.js";
 import type { LintContext } from "../../context/lint-context.js";
 import { runsOf } from "../../context/runs.js";
 import type { Check, Rule } from "../../rule.js";
+import { hasSecretFormat } from "../../secrets/secret-formats.js";
 import { argumentsIn, topBlocks } from "../../syntax.js";
 import { usedNames } from "../declarations/used-names.js";
 
@@ -97,24 +98,9 @@ const alwaysHiddenName = /(?:password|passphrase|secret)$/i;
 const secretName =
   /(?:^|[_-])(?:password|passwd|passphrase|token|(?:client|app|api|jwt|webhook)_?secret|(?:api|private|secret|secret_access)_?key)$/i;
 
-const secretFormats = Object.values({
-  privateKey: /-----BEGIN [A-Z ]*PRIVATE KEY-----/,
-  urlWithPassword: /:\/\/[^\s/:@]*:[^\s/@$]+@/,
-  gitHub: /\b(?:gh[pousr]_\w{36}|github_pat_\w{22})/,
-  gitLab: /\bglpat-[\w-]{20}/,
-  slack: /\bxox[abprs]-[\w-]{10}/,
-  stripe: /\b[sr]k_live_\w{16}/,
-  hcpTerraform: /\.atlasv1\.\w{20}/,
-});
-
 /** Whether `name` ends in `password`, `token` or the like. */
 export function isSecretName(name: string): boolean {
   return secretName.test(name);
-}
-
-/** Whether `text` has a private key, a URL with a password, or a token of a known service. */
-export function hasSecretFormat(text: string): boolean {
-  return secretFormats.some((format) => format.test(text));
 }
 
 /** `name` is that of the variable, or the key that `value` has in it. */

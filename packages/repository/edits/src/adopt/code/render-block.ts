@@ -1,7 +1,7 @@
 import { asMap, asString, elementsOf, objectValue, rawEquals, stringValue, type Type, type Value } from "@landform/cty";
 import { formatSource, formatValue, isValidIdentifier, quoteText } from "@landform/hcl";
+import { nameOfMember } from "@landform/lint/secrets";
 import { toPlainObject } from "../../plain/data.js";
-import { nameOfMember } from "../../secrets/looks-secret.js";
 import type { SecretTest } from "../secrets.js";
 import { type Changing, resourceTypeFacts } from "../type-facts.js";
 import { decodedText, formatHeredoc, type Template, withNewlineAfterHeredoc } from "./heredoc.js";

@@ -1,6 +1,6 @@
 import { containsMarked } from "@landform/cty";
+import { stringsWithKeyNames } from "@landform/lint/secrets";
 import { toPlainObject } from "../../plain/data.js";
-import { stringsWithKeyNames } from "../../secrets/looks-secret.js";
 import { nameMatchScore, nounInArgumentName } from "../code/argument-names.js";
 import { importIdsAtKnownPaths, type NamingObject } from "../objects/unlistable.js";
 import { nameInArn } from "../objects/value-paths.js";

@@ -1,15 +1,12 @@
 // The one rule for values that nothing marks as sensitive, such as those that were typed into a console. A text looks like a
 // secret if a scanner's rule matches, if its name has a word such as `password`, or if it is long and random.
 
-import { isRecord } from "@landform/diagnostics";
-import { hasSecretFormat } from "@landform/lint";
-import { type Data, parseDocument, textAt } from "../plain/data.js";
+import { isRecord, parseShape } from "@landform/diagnostics";
 import { hasPositionalSecret, isSecretArgument } from "./command-lines.js";
 import { randomWords } from "./random-text.js";
 import { matchesScannerRule } from "./scanner-rules.js";
+import { hasSecretFormat } from "./secret-formats.js";
 import { isNamedSecret, isNameOfPublicValue } from "./secret-names.js";
-
-export { isNamedSecret };
 
 export interface NamedText {
   /** The attribute or key under which the text stands. */
@@ -44,7 +41,7 @@ export function stringsUnderSecretNames(data: unknown, name = ""): readonly stri
 /** The strings in `data`. A JSON document stands for the strings in it. */
 export function stringsWithKeyNames(data: unknown, name = ""): readonly NamedText[] {
   if (typeof data === "string") {
-    const document = parseDocument(data);
+    const document = /^\s*[[{]/.test(data) ? parseShape(data, isCollection) : undefined;
     return document === undefined ? [{ name, text: data }] : stringsWithKeyNames(document, name);
   }
   if (Array.isArray(data))
@@ -54,14 +51,17 @@ export function stringsWithKeyNames(data: unknown, name = ""): readonly NamedTex
     : [];
 }
 
+function isCollection(data: unknown): data is object {
+  return Array.isArray(data) || isRecord(data);
+}
+
 /**
  * The name to judge a member by. In `{ name = "PASSWORD", value = "x" }`, that of `value` is `PASSWORD`. Otherwise it
  * is the key.
  */
-export function nameOfMember(parent: Data, key: string): string {
-  return /^value$/i.test(key)
-    ? (["name", "Name", "key", "Key"].flatMap((each) => textAt(parent, each) ?? [])[0] ?? key)
-    : key;
+export function nameOfMember(parent: Readonly<Record<string, unknown>>, key: string): string {
+  const names = /^value$/i.test(key) ? [parent.name, parent.Name, parent.key, parent.Key] : [];
+  return names.find((name): name is string => typeof name === "string" && name !== "") ?? key;
 }
 
 /** The name to judge an element by: that of its list, unless it is a password as in `["--password", "x"]`. */

@@ -1,0 +1,72 @@
+import { plain } from "@landform/diagnostics";
+import { describe, expect, it } from "vitest";
+import { diffRows } from "../html/diff-rows.js";
+import { reviewItems } from "../review/review-items.js";
+import { changedLeaves } from "../summary/changed-leaves.js";
+
+function viewsOf(before, after) {
+  const change = { actions: ["update"], before: { v: btoa(before) }, after: { v: btoa(after) } };
+  const document = { resource_changes: [{ address: "a.b", mode: "managed", type: "a", name: "b", change }] };
+  const [item] = reviewItems({ document, dialect: "tofu", mode: "normal", schemaOf: () => undefined });
+  return [JSON.stringify(changedLeaves(item.diff())), item.shortText(plain), JSON.stringify(diffRows(item))];
+}
+
+const script = (part, image) => `#!/bin/sh\n${part}\ndocker run ${image}\n`;
+const yaml = (part, image) => `#cloud-config\n${part}\nimage: ${image}\n`;
+const json = (part, image) => `{${part}${part && ","} "image": "${image}"}`;
+
+function expectOnlyImage(make, before, after) {
+  for (const view of viewsOf(make(before, "app:1.4"), make(after, "app:1.5"))) {
+    expect(view).not.toContain("hush");
+    expect(view).toContain("app:1.5");
+  }
+}
+
+describe.each([
+  ["export DB_PASSWORD=hush", script],
+  ["DB_PASSWORD='$hush'", script],
+  ['TOKEN="first\nhush"', script],
+  ["psql postgres://app:hush@db/shop", script],
+  ["mysql \\\n  -u root \\\n  -phush", script],
+  ["join --token \\\n  hush", script],
+  ["chpasswd <<EOF\nann:hush\nbob:hush\nEOF", script],
+  ["echo hush > /etc/app/password", script],
+  ["cat > ~/.pgpass <<'E'\ndb:5432:*:app:hush\nE", script],
+  ["machine db login app password hush", script],
+  ["<password>hush</password>", script],
+  ['<add key="ApiToken" value="hush"/>', script],
+  ["define('DB_PASSWORD', 'hush');", script],
+  ['curl -H "Authorization: Bearer hush" db', script],
+  ["- name: DB_PASSWORD\n  value: hush", script],
+  ["password: |\n  hush", script],
+  ["kubectl apply -f - <<EOF\nkind: Secret\nstringData:\n  a: hush\nEOF", script],
+  ["-----BEGIN EC PRIVATE KEY-----\nhush\n-----END EC PRIVATE KEY-----", script],
+  ["chpasswd:\n  list: |\n    root:hush", yaml],
+  ["env:\n- name: DB_PASSWORD\n  value: hush", yaml],
+  ["runcmd:\n- [login, --password, hush]", yaml],
+  ["write_files:\n- path: /etc/env\n  content: |\n    A=1\n    TOKEN=hush", yaml],
+  ["write_files:\n- path: /etc/token\n  content: hush", yaml],
+  ['"passwords": {"ann": "hush"}', json],
+  ['"urls": {"https://a:hush@db": 1}', json],
+])("%j", (part, make) => {
+  it("is hidden if it is added, changed or removed", () => {
+    expectOnlyImage(make, "", part);
+    expectOnlyImage(make, part, part.replaceAll("hush", "hush2"));
+    expectOnlyImage(make, part, "");
+  });
+});
+
+it.each([
+  ["setup hush", script],
+  ["id: hush\nkey: hush\ntags: [hush]", yaml],
+  ["hush", (part, image) => `runcmd:\n- ${part}\n- ${image}\n`],
+  ["hush", (part, image) => JSON.stringify({ script: script(part, image) })],
+])("leaves out the unchanged %j, which no scanner knows", (part, make) => expectOnlyImage(make, part, part));
+
+it.each([
+  "docker run \\\n  -e PASSWORD=hush \\\n  IMAGE",
+  "run -v /run/secrets:/s IMAGE",
+  'run -e TOKEN="$TOKEN" IMAGE',
+  "TOKEN=$(fetch IMAGE)",
+  "# The token comes from IMAGE",
+])("shows the change in %j", (text) => expectOnlyImage((_, image) => `#!/bin/sh\n${text.replace("IMAGE", image)}\n`));
