@@ -38,6 +38,7 @@ node_red_credential_secret: made-up-3
     adapt: (code, { chartsUrl }) =>
       code
         .replace("https://kubernetes.github.io/ingress-nginx", chartsUrl)
+        .replace("alekc/kubectl", "hashicorp/kubectl") // Its name in the mirror
         .replace(/source = "github.com.*s3-bucket.*?^\}/ms, 'source = "./cluster/bucket"\n}'),
     files: {
       "main.tf": ["default", "modsec", "internal"].map(controller).join("\n"),

@@ -49,6 +49,7 @@ export async function startKubernetes() {
       `--client-ca-file=${clientCertificate.certFile}`,
       `--token-auth-file=${file("tokens.csv", "admin,admin,1,system:masters\nlimited,limited,2\n")}`,
       "--authorization-mode=RBAC",
+      "--allow-privileged",
       "--service-account-issuer=https://localhost",
       `--service-account-key-file=${certificate.keyFile}`,
       `--service-account-signing-key-file=${certificate.keyFile}`,
