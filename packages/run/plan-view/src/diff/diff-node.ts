@@ -14,6 +14,10 @@ interface DiffBase {
   readonly forcesReplacement: boolean;
   /** Only in a smallest diff: the old index of an element that has changed places with others. */
   readonly movedFrom?: number;
+  /** Only in a smallest diff: the provider can set this attribute. */
+  readonly isComputed?: boolean;
+  /** Only in a smallest diff: the argument whose changes this attribute repeats. Those are left out of its parts. */
+  readonly copyOf?: string;
 }
 
 /** The difference inside a string. `encodings` are those that were undone, the outermost first. */
@@ -34,6 +38,10 @@ export type DiffLine = readonly [action: DiffAction, text: string];
 export const hiddenValue = "(sensitive value)";
 
 export const formattingNote = "only formatting, comments or key order differ";
+
+export function copyNote(argument: string): string {
+  return `(follows ${argument})`;
+}
 
 export type DiffShape =
   | {

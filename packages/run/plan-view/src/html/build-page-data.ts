@@ -32,14 +32,16 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
     withConsequences(first).flatMap((group) =>
       group.items.map((item): PageChange => {
         const { kind, address, block, module, type, remarks } = item;
+        const condition = escapeLine(item.change?.condition ?? "");
         const hint = [
           ...(group.consequences.length > 0 ? [consequencesTitle(group)] : []),
           ...reasonsOf(item, group),
-          ...remarks,
+          ...remarks.filter((remark) => remark !== condition),
         ].join(", ");
         const indexes = { rows: diffRows(item).map(rows.indexOf), causes: causes.indexOf(item.causes()) };
         const outside = group.outside.length === 0 ? [] : outsideCauses([item]);
         const optional = {
+          ...(condition !== "" && { condition }),
           ...(signOf(kind, item) !== itemKinds[kind].symbol && { sign: signOf(kind, item) }),
           ...(first.sources.length > 0 && { heading: sourcesKey(first) }),
           ...(outside.length > 0 && { outside: outside.map(({ text, leaves }) => text + leafList(leaves)).join("; ") }),

@@ -1,14 +1,13 @@
 import { escapeControls, plain, quoted, unreachable } from "@landform/diagnostics";
 import { type Json, jsonEqual } from "@landform/json-output";
 import { diffLines, foldLines } from "../diff/diff-lines.js";
-import { type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
+import { copyNote, type DiffNode, formattingNote, type TextDiff } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
 import { parseJsonText } from "../render/json-text.js";
 import { attributeName, quotedKey, type RenderContext } from "../render/layout.js";
 import { renderNode } from "../render/render-node.js";
 import type { ReviewItem } from "../review/review-items.js";
 import { nameOf } from "../smallest/sides.js";
-import { smallestDiff } from "../smallest/smallest-diff.js";
 import type { DiffRow, RowValue } from "./page-data.js";
 
 interface RowContext {
@@ -20,17 +19,31 @@ interface RowContext {
 
 /** An item's diff tree as the rows of a table. It never descends into a sensitive value. */
 export function diffRows(item: ReviewItem): readonly DiffRow[] {
-  const root = smallestDiff(item.diff());
+  const root = item.shortDiff();
   if (root.kind !== "block") return rowsOf(root, { path: "value", forces: false });
   // The tree has no such flag for attributes of dynamic type, because the text has none there.
   const forcing = new Set(item.change?.change.replace_paths?.flatMap((path) => (path.length === 1 ? path : [])));
-  return partsOf(root).flatMap(([step, node, isInSet = false]) => {
+  const writtenFirst = partsOf(root).toSorted(([, a], [, b]) => Number(isDerived(a)) - Number(isDerived(b)));
+  return writtenFirst.flatMap(([step, node, isInSet = false]) => {
     const path = step.slice(1);
     return rowsOf(node, { path, forces: forcing.has(path), isInSet });
   });
 }
 
+function isDerived({ kind, isComputed, copyOf }: DiffNode): boolean {
+  return copyOf !== undefined || (kind === "unknown" && isComputed === true);
+}
+
+function copyRows(node: DiffNode, argument: string, outer: RowContext): readonly DiffRow[] {
+  const own = partsOf(node).length === 0 ? [] : valueRows(node, outer).filter(({ action }) => action !== "no-op");
+  return [
+    ...own,
+    { path: outer.path, forces: outer.forces, action: node.action, lines: [["folded", copyNote(argument)]] },
+  ];
+}
+
 function rowsOf(node: DiffNode, outer: RowContext): readonly DiffRow[] {
+  if (node.copyOf !== undefined) return copyRows(node, node.copyOf, outer);
   const rows = valueRows(node, outer);
   if (node.movedFrom === undefined) return rows;
   const onlyMoves = node.kind === "primitive" && jsonEqual(node.before, node.after);
@@ -54,7 +67,7 @@ function valueRows(node: DiffNode, outer: RowContext): readonly DiffRow[] {
       if (node.text) return textRows(node.text, place);
       return structuredRows(node, place) ?? row(primitiveValue(node, node.before), primitiveValue(node, node.after));
     case "unknown":
-      return row(node.before && wholeValue(node.before), unknown);
+      return row(node.before ? wholeValue(node.before) : node.isComputed ? hidden("(computed)") : undefined, unknown);
     case "sensitive":
     case "sensitiveBlock": {
       const becomes = node.isSensitive ? "(sensitive value)" : "(no longer sensitive)";

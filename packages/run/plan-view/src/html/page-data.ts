@@ -32,6 +32,8 @@ export interface PageChange {
   readonly module: string;
   readonly type: string;
   readonly remarks: readonly string[];
+  /** Of a conditional replacement, such as "only if zone changes". */
+  readonly condition?: string;
   /** The second line of its entry in the list. */
   readonly hint: string;
   /** The settings or lines that cause it or its first cause. The list has them once above a run of entries. */

@@ -1,7 +1,9 @@
 import { formatCount, groupBy } from "@landform/diagnostics";
-import { type ItemKind, isDestructive } from "../review/item-kinds.js";
+import { isDestructive } from "../review/item-kinds.js";
+import type { ReviewItem } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
-import { abridged, collapsedDiff } from "./markdown-text.js";
+import { abridgedDiff } from "./abridged-diff.js";
+import { collapsedDiff, withShortLines } from "./markdown-text.js";
 
 /** Whole lines of a summary, which are kept or left out together. Those with a lower rank are kept first. */
 export interface SummaryPart {
@@ -19,9 +21,7 @@ export interface Fold {
 }
 
 export interface Diff {
-  readonly kind: ItemKind;
-  /** The address without instance keys. */
-  readonly block: string;
+  readonly item: ReviewItem;
   /** In the `diff` syntax. */
   text(): string;
 }
@@ -49,7 +49,7 @@ export function fitMarkdown(
     return shown.length === 0 ? [] : [collapsedDiff(title(shown.length), shown.join("\n\n"))];
   });
   const missing = folds.flatMap(({ diffs }) => diffs.filter((diff) => !texts.has(diff)));
-  return `${[summary, ...sections, ...leftOutNote(parts.length - kept.length, missing, advice)].join("\n\n")}\n`;
+  return `${[summary, ...sections, ...leftOutNote(lineCount(parts) - lineCount(kept), missing, advice)].join("\n\n")}\n`;
 }
 
 function partsThatFit(parts: readonly SummaryPart[], room: number): readonly SummaryPart[] {
@@ -69,18 +69,19 @@ function partsThatFit(parts: readonly SummaryPart[], room: number): readonly Sum
 function diffsThatFit(folds: readonly Fold[], room: number): ReadonlyMap<Diff, string> {
   const candidates = folds
     .flatMap((fold) =>
-      [...groupBy(fold.diffs, ({ kind, block }) => `${kind} ${block}`).values()].flatMap((alike) =>
+      [...groupBy(fold.diffs, ({ item }) => `${item.kind} ${item.block}`).values()].flatMap((alike) =>
         alike.map((diff, turn) => ({ fold, diff, turn })),
       ),
     )
-    .sort((a, b) => Number(isDestructive(b.diff.kind)) - Number(isDestructive(a.diff.kind)) || a.turn - b.turn);
+    .sort(
+      (a, b) => Number(isDestructive(b.diff.item.kind)) - Number(isDestructive(a.diff.item.kind)) || a.turn - b.turn,
+    );
   const texts = new Map<Diff, string>();
   const opened = new Set<Fold>();
   let left = room;
   for (const { fold, diff } of candidates) {
     if (left < smallestDiff) break;
-    const whole = diff.text();
-    const text = whole.length > room * largestShare ? abridged(whole) : whole;
+    const text = textWithin(diff, room * largestShare, candidates.length);
     // Backticks in a diff lengthen the fences of its fold.
     const frame = opened.has(fold) ? "" : fold.title(fold.diffs.length - 1);
     const length = (opened.has(fold) && !text.includes("```") ? text : collapsedDiff(frame, text)).length + 2;
@@ -92,9 +93,22 @@ function diffsThatFit(folds: readonly Fold[], room: number): ReadonlyMap<Diff, s
   return texts;
 }
 
+/** An abridged diff shares `room` with the other diffs, but gets at least this part of it. */
+const leastShare = 0.1;
+
+function textWithin(diff: Diff, room: number, diffCount: number): string {
+  const whole = diff.text();
+  const text = whole.length > room ? withShortLines(whole) : whole;
+  return text.length > room ? abridgedDiff(diff.item, room * Math.max(leastShare, 1 / diffCount)) : text;
+}
+
+function lineCount(parts: readonly SummaryPart[]): number {
+  return parts.flatMap(({ text }) => text.split("\n")).filter((line) => line !== "").length;
+}
+
 function leftOutNote(entries: number, missing: readonly Diff[], advice: string): readonly string[] {
   const kinds = Array.from(
-    groupBy(missing, ({ kind }) => kind),
+    groupBy(missing, ({ item }) => item.kind),
     ([kind, items]) => `${kind}: ${formatCount(items.length)}`,
   );
   const parts = [

@@ -60,16 +60,15 @@ export function diffSyntax(render: (style: TextStyle) => string): string {
   return escapeControls(lines.join("\n"));
 }
 
-/** `diff` without the middle of its longest lines, and without its own middle if it has very many. */
-export function abridged(diff: string): string {
+/** `diff` without the middle of its longest lines. */
+export function withShortLines(diff: string): string {
   const lines = diff.split("\n").map((line) => {
     const characters = [...line];
     if (characters.length <= 400) return line;
     const gap = `[${counted(characters.length - 300, "character")} left out]`;
     return [...characters.slice(0, 200), gap, ...characters.slice(-100)].join("");
   });
-  if (lines.length <= 100) return lines.join("\n");
-  return [...lines.slice(0, 50), `  [${counted(lines.length - 80, "line")} left out]`, ...lines.slice(-30)].join("\n");
+  return lines.join("\n");
 }
 
 function longestBackticks(text: string): number {

@@ -20,11 +20,7 @@ export function renderMarkdown(plans: readonly ReviewedPlan[], options: Markdown
     (details === undefined ? [] : groupChanges(details)).flatMap(withConsequences).map(
       (group): Fold => ({
         title: (shown) => groupTitle(group, plans.length === 1 ? "" : name, shown),
-        diffs: group.items.map(({ kind, block, text, shortText = text }) => ({
-          kind,
-          block,
-          text: () => diffSyntax(shortText),
-        })),
+        diffs: group.items.map((item) => ({ item, text: () => diffSyntax(item.shortText ?? item.text) })),
       }),
     ),
   );

@@ -4,8 +4,8 @@ import type { PlanDetails, ReviewedPlan } from "../review/review.js";
 import { type ReviewItem, reviewItems } from "../review/review-items.js";
 import { changeKey } from "../review/shared-changes.js";
 import { counted } from "../review/totals.js";
-import { groupChanges, withConsequences } from "../summary/group-changes.js";
-import { firstFew, groupName, instanceNames, leafList, summarize } from "../summary/summarize.js";
+import { type ChangeGroup, countItems, groupChanges, withConsequences } from "../summary/group-changes.js";
+import { firstFew, groupName, instanceNames, leafList, summarize, urgencyOf } from "../summary/summarize.js";
 import { type Fold, fitMarkdown, ranks, type SummaryPart } from "./fit-markdown.js";
 import { causeText, findingText, outsideText, sourceList } from "./markdown-summary.js";
 import { code, codeTag, diffSyntax, prose } from "./markdown-text.js";
@@ -126,11 +126,19 @@ const mostUpdates = 12;
 function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
   const all = share(plans, (plan) =>
     summarize(plan)
-      .sections.flatMap(({ kind, groups }) => (kind === "update" ? groups : []))
-      .filter(({ outside }) => outside.length === 0)
-      .map((group) => ({ sources: sourceList(group.sources), name: groupName(group, code), leaves: group.leaves })),
+      .sections.flatMap(({ groups }) => groups)
+      .filter(isPlainUpdate)
+      .map((group) => ({
+        sources: sourceList(group.sources),
+        name: groupName(group, code),
+        leaves: group.leaves,
+        urgency: urgencyOf(group),
+        count: group.items.length,
+      })),
   );
-  const shown = all.toSorted((a, b) => b.names.length - a.names.length).slice(0, mostUpdates);
+  const shown = all
+    .toSorted((a, b) => b.things[0].urgency - a.things[0].urgency || b.names.length - a.names.length)
+    .slice(0, mostUpdates);
   const lines = Array.from(
     groupBy(shown, ({ things: [{ sources }] }) => sources),
     ([sources, members]) => {
@@ -140,9 +148,17 @@ function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
       return sources === "" ? updates.join("\n") : [`- ${sources}`, ...updates].join("\n  ");
     },
   );
-  if (all.length > shown.length) lines.push("- and more, in the diffs below");
+  const total = countItems(
+    plans.flatMap(({ details }) => (details ? groupChanges(details) : [])).filter(isPlainUpdate),
+  );
+  const rest = shown.flatMap(({ things }) => things).reduce((left, { count }) => left - count, total);
+  if (rest > 0) lines.push(`- and ${counted(rest, "more update")}`);
   // One part, so that the title is not left without its list.
   return lines.length === 0 ? [] : [{ text: ["\n### Updates\n", ...lines].join("\n"), rank: ranks.other }];
+}
+
+function isPlainUpdate({ kind, outside }: ChangeGroup): boolean {
+  return kind === "update" && outside.length === 0;
 }
 
 function noteParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
@@ -161,7 +177,7 @@ function foldsOf(plans: readonly ReviewedPlan[]): readonly Fold[] {
     const count = changes > 0 ? counted(changes, "change") : counted(members.length, "read");
     return {
       title: (shown) => `${owners}: ${count}${shown < members.length ? ` (${formatCount(shown)} shown)` : ""}`,
-      diffs: members.map((shared) => ({ ...shared.things[0], text: () => diffText(shared) })),
+      diffs: members.map((shared) => ({ item: shared.things[0], text: () => diffText(shared) })),
     };
   });
 }

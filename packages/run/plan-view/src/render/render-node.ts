@@ -1,5 +1,5 @@
 import { unreachable } from "@landform/diagnostics";
-import type { DiffNode } from "../diff/diff-node.js";
+import { copyNote, type DiffNode } from "../diff/diff-node.js";
 import { arrow, indentation, nullSuffix, type RenderContext, replaceNote, symbolCell } from "./layout.js";
 import { renderBlock } from "./render-block.js";
 import { renderMembers, renderSequence } from "./render-collection.js";
@@ -8,6 +8,8 @@ import { renderPrimitive } from "./render-primitive.js";
 /** The text of a value's diff, from behind its `=` or symbol; further lines are indented by `context.depth`. */
 export function renderNode(node: DiffNode, context: RenderContext): string {
   const text = renderValue(node, context);
+  if (node.copyOf !== undefined)
+    return text.startsWith("{}") ? text.replace("{}", copyNote(node.copyOf)) : `${text} # also follows ${node.copyOf}`;
   return node.movedFrom === undefined ? text : `${text} /* moved from index ${node.movedFrom} */`;
 }
 

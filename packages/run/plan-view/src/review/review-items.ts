@@ -6,6 +6,7 @@ import { diffOfOutput, renderOutputChanges } from "../render/render-outputs.js";
 import { diffOptions, isShown } from "../render/render-plan.js";
 import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../render/render-resource.js";
 import { resourceAction } from "../render/resource-header.js";
+import { foldComputed } from "../smallest/fold-computed.js";
 import { smallestDiff } from "../smallest/smallest-diff.js";
 import type { CauseStep } from "./cause-step.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
@@ -24,6 +25,8 @@ export interface ReviewItem {
   readonly remarks: readonly string[];
   readonly change?: ResourceChangeDocument;
   diff(): DiffNode;
+  /** The smallest diff, with what the provider computes folded. */
+  shortDiff(): DiffNode;
   /** The diff as `plan` prints it. */
   text(style: TextStyle): string;
   /** The smallest diff in the same form. Only objects have one. */
@@ -61,6 +64,8 @@ function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: Ite
   const address = escapeLine(change.address);
   let known: DiffNode | undefined;
   const diff = (): DiffNode => (known ??= diffOf(change, options));
+  let short: DiffNode | undefined;
+  const shortDiff = (): DiffNode => (short ??= foldComputed(smallestDiff(diff()), options.schemaOf(change)));
   const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
   return {
     kind,
@@ -71,7 +76,8 @@ function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: Ite
     remarks: remark === undefined ? [] : [remark],
     change,
     diff,
-    shortText: (style) => renderResourceChange(change, { ...options, style }, comments, smallestDiff(diff())),
+    shortDiff,
+    shortText: (style) => renderResourceChange(change, { ...options, style }, comments, shortDiff()),
     text: (style) => renderResourceChange(change, { ...options, style }, comments),
     causes: () => [],
   };
@@ -87,6 +93,7 @@ function outputItem(name: string, change: ChangeDocument, options: ItemOptions):
     type: "output",
     remarks: [],
     diff: () => diffOfOutput(change, options.diff),
+    shortDiff: () => smallestDiff(diffOfOutput(change, options.diff)),
     text: (style) => renderOutputChanges({ [name]: change }, { ...options, style }),
     causes: () => options.outputCausesOf(name),
   };
@@ -104,6 +111,7 @@ function invocationItem(invocation: InvocationDocument, options: ItemOptions): R
     type: escapeLine(invocation.type),
     remarks: trigger === undefined ? [] : [`triggered by ${escapeLine(trigger)}`],
     diff: () => diffOfInvocation(invocation, options),
+    shortDiff: () => diffOfInvocation(invocation, options),
     text: (style) => `  # ${address} will be invoked\n${renderAction(invocation, { ...options, style }).trimEnd()}`,
     causes: () => [],
   };
@@ -146,8 +154,9 @@ function driftItem(change: ResourceChangeDocument, options: ItemOptions): Review
 
 /** What follows the name of a change, such as " (only if zone changes)" or " (created first)". */
 export function qualifierOf(item: ReviewItem | undefined): string {
-  const condition = item?.change?.condition;
-  return `${createsFirst(item) ? " (created first)" : ""}${condition === undefined ? "" : ` (${escapeLine(condition)})`}`;
+  const isImported = item?.change?.change.importing !== undefined;
+  const qualifiers = [isImported && "imported", createsFirst(item) && "created first", item?.change?.condition];
+  return qualifiers.map((text) => (text ? ` (${escapeLine(text)})` : "")).join("");
 }
 
 /** The sign of a change. That of a replacement has the order of its steps. */

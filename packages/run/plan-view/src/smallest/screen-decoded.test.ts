@@ -8,7 +8,7 @@ function viewsOf(before, after) {
   const change = { actions: ["update"], before: { v: btoa(before) }, after: { v: btoa(after) } };
   const document = { resource_changes: [{ address: "a.b", mode: "managed", type: "a", name: "b", change }] };
   const [item] = reviewItems({ document, dialect: "tofu", mode: "normal", schemaOf: () => undefined });
-  return [JSON.stringify(changedLeaves(item.diff())), item.shortText(plain), JSON.stringify(diffRows(item))];
+  return [JSON.stringify(changedLeaves(item.shortDiff())), item.shortText(plain), JSON.stringify(diffRows(item))];
 }
 
 const script = (part, image) => `#!/bin/sh\n${part}\ndocker run ${image}\n`;

@@ -130,7 +130,7 @@ function reviewOf(before, after, type = dynamic) {
   const document = { resource_changes: [{ address: "a.b", mode: "managed", type: "a", name: "b", change }] };
   const schemaOf = () => ({ attributes: new Map([["value", { type }]]), blockTypes: new Map() });
   const [item] = reviewItems({ document, dialect: "terraform", mode: "normal", schemaOf });
-  const leaves = changedLeaves(item.diff());
+  const leaves = changedLeaves(item.shortDiff());
   const views = [JSON.stringify(leaves), item.shortText(plain), JSON.stringify(diffRows(item))].map(withDecodings);
   return { node: smallestDiff(item.diff()).attributes.get("value"), leaves, views };
 }

@@ -71,6 +71,25 @@ export function withParts(node: DiffNode, parts: ReadonlyMap<string, DiffNode>):
   }
 }
 
+export function mapParts(node: DiffNode, change: (part: DiffNode, key: string) => DiffNode): DiffNode {
+  return withParts(node, new Map(Array.from(partsOf(node), ([key, part]) => [key, change(part, key)])));
+}
+
+export function changedParts(node: DiffNode): readonly (readonly [key: string, part: DiffNode])[] {
+  return [...partsOf(node)].filter(([, { action }]) => action !== "no-op");
+}
+
+export function isSequence({ kind }: DiffNode): boolean {
+  return kind === "list" || kind === "set";
+}
+
+/** Whether a value takes several lines in a diff. */
+export function isBulky(node: DiffNode): boolean {
+  if (node.kind === "unknown") return node.before !== undefined && isBulky(node.before);
+  const text = primitiveOf(node);
+  return typeof text === "string" ? /^[[{]|\n/.test(text) : partsOf(node).size > 0;
+}
+
 function asCollection(blocks: readonly NestedBlockDiff[]): DiffNode {
   const elements = blocks.map(({ diff }) => diff);
   const base = { action: actionOfParts(elements), forcesReplacement: false };
@@ -106,14 +125,18 @@ export function isBlank(side: DiffNode): boolean {
   return (side.kind === "list" || side.kind === "set" || side.kind === "map") && partsOf(side).size === 0;
 }
 
+/** What the legacy SDK stores for a number or a bool that is not set. */
+export function isZero(side: DiffNode): boolean {
+  return primitiveOf(side) === false || primitiveOf(side) === 0;
+}
+
 /** A text for each value of a side that is not blank, with its path but no indexes. Hidden values all look alike. */
 export const traitsOf = memoize((side: DiffNode): readonly string[] => {
   if (isBlank(side)) return [];
   if (side.kind === "primitive") return [`=${formatJson(primitiveOf(side) ?? null)}`];
   if (partsOf(side).size === 0) return [`=${side.kind}`];
-  const isSequence = side.kind === "list" || side.kind === "set";
   return [...partsOf(side)].flatMap(([key, part]) =>
-    isSequence ? traitsOf(part) : traitsOf(part).map((trait) => `.${key}${trait}`),
+    isSequence(side) ? traitsOf(part) : traitsOf(part).map((trait) => `.${key}${trait}`),
   );
 });
 

@@ -17,7 +17,7 @@ function itemOf(before, after, marks = {}) {
 }
 
 const phrases = (item) =>
-  changedLeaves(item.diff())
+  changedLeaves(item.shortDiff())
     .map(({ name, change }) => `${name} ${change}`)
     .join("; ");
 const [a, b] = [

@@ -6,8 +6,21 @@ import type { DiffNode, TextDiff } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
 import { decodeBase64, decodeJson, decodeYaml, longestDecoded } from "./decode-text.js";
 import { matchElements } from "./match-elements.js";
+import { isProse, movesBetweenHeadings } from "./prose.js";
 import { screenDecoded } from "./screen-decoded.js";
-import { actionOfParts, isBlank, isHidden, isKubernetesSecret, partsOf, sideOf, withParts } from "./sides.js";
+import {
+  actionOfParts,
+  isBlank,
+  isBulky,
+  isHidden,
+  isKubernetesSecret,
+  isZero,
+  mapParts,
+  partsOf,
+  primitiveOf,
+  sideOf,
+  withParts,
+} from "./sides.js";
 
 /**
  * The diff that reviews show in place of Terraform's: elements are paired by name or likeness, and texts are compared by
@@ -19,7 +32,7 @@ export const smallestDiff = memoize((diff: DiffNode): DiffNode => {
 });
 
 interface Comparing {
-  /** Inside an element of a set, a blank value equals an absent one. */
+  /** Inside an element of a set or a block that has shifted, a blank value equals an absent one. */
   readonly ignoresBlanks: boolean;
   /** Whether a text that base64 encodes may be shown. */
   readonly mayReveal: (text: string) => boolean;
@@ -29,18 +42,28 @@ function refine(node: DiffNode, outer: Comparing): DiffNode {
   if (node.action !== "update") return node;
   const comparing = within(node, outer);
   if (node.kind === "primitive") return withTextDiff(node, comparing);
-  if (node.kind !== "list" && node.kind !== "set")
-    return withParts(node, new Map(Array.from(partsOf(node), ([key, part]) => [key, refine(part, comparing)])));
+  if (node.kind !== "list" && node.kind !== "set") return mapParts(node, (part) => refine(part, comparing));
+  return withElements(node, refineElements(node, comparing));
+}
+
+type Sequence = Extract<DiffNode, { readonly kind: "list" | "set" }>;
+
+/** The unchanged neighbours of a change are shown only if each takes one line. */
+function withElements(node: Sequence, elements: readonly DiffNode[]): DiffNode {
+  return node.kind === "list" && elements.some(isBulky) ? { ...node, elements, context: false } : { ...node, elements };
+}
+
+function refineElements(node: Sequence, comparing: Comparing): readonly DiffNode[] {
   const changed = node.elements.filter(({ action }) => action !== "no-op");
   if (changed.length === 1 || changed.some(({ kind }) => kind === "unknown"))
-    return { ...node, elements: node.elements.map((each) => refine(each, comparing)) };
+    return node.elements.map((each) => refine(each, comparing));
   const isSet = node.kind === "set";
   const sides = (action: "delete" | "create") =>
     (isSet ? changed : node.elements).flatMap((each) => sideOf(each, action) ?? []);
   const compared = compareElements(sides("delete"), sides("create"), isSet, comparing);
   const kept = isSet ? node.elements.filter(({ action }) => action === "no-op") : [];
   // If nothing but blanks differs, that is the change.
-  return actionOfParts(compared) === "no-op" ? node : { ...node, elements: [...compared, ...kept] };
+  return actionOfParts(compared) === "no-op" ? node.elements : [...compared, ...kept];
 }
 
 /** The data of a Kubernetes secret is base64 without a mark. */
@@ -75,7 +98,7 @@ function compareShapes(old: DiffNode, next: DiffNode, comparing: Comparing): Dif
   }
   if ((old.kind === "list" || old.kind === "set") && (next.kind === "list" || next.kind === "set")) {
     const elements = compareElements(old.elements, next.elements, next.kind === "set", comparing);
-    return { ...next, elements, action: actionOfParts(elements) };
+    return { ...withElements(next, elements), action: actionOfParts(elements) };
   }
   if (old.kind === next.kind) return compareMembers(old, next, within(old, within(next, comparing)));
   // Nested blocks of which there are none look like a list, also if they have keys.
@@ -90,6 +113,7 @@ function compareMembers(old: DiffNode, next: DiffNode, comparing: Comparing): Di
   for (const [key, part] of new Map([...partsOf(old), ...partsOf(next)])) {
     const [before, after] = [partsOf(old).get(key), partsOf(next).get(key)];
     if (ignoresBlanks && isBlank(part) && isBlank(before ?? part)) continue;
+    if (ignoresBlanks && next.kind === "block" && after === undefined && isZero(part)) continue;
     parts.set(key, before && after ? compare(before, after, comparing) : part);
   }
   const shape =
@@ -127,11 +151,18 @@ function compareElements(
   const elements = after.flatMap((next, to): readonly DiffNode[] => {
     const from = matches.get(to) ?? -1;
     const old = before[from];
-    if (old === undefined) return [next];
-    const element = compare(old, next, comparing);
+    if (old === undefined) return [withoutBlanks(next)];
+    const hasShifted = from !== to && next.kind === "block";
+    const element = compare(old, next, hasShifted ? { ...comparing, ignoresBlanks: true } : comparing);
     return inPlace.has(from) ? [...removedUpTo(from), element] : [{ ...element, action: "update", movedFrom: from }];
   });
   return [...elements, ...removedUpTo(before.length)];
+}
+
+/** An inserted block inherits blank values from the block that had its index. */
+function withoutBlanks(side: DiffNode): DiffNode {
+  if (side.kind !== "block") return side;
+  return { ...side, attributes: new Map([...side.attributes].filter(([, part]) => primitiveOf(part) !== null)) };
 }
 
 function withTextDiff(node: Extract<DiffNode, { readonly kind: "primitive" }>, comparing: Comparing): DiffNode {
@@ -152,13 +183,15 @@ function compareTexts(before: string, after: string, comparing: Comparing): Text
     return old === undefined || next === undefined ? undefined : [old, next];
   };
   const asData = (encoding: "JSON" | "YAML", [old, next]: readonly (Json | undefined)[]): TextDiff => {
-    if (jsonEqual(old, next)) return { kind: "lines", encodings: [], lines: lines(), isFormatting: true };
+    if (jsonEqual(old, next))
+      return { kind: "lines", encodings: [], lines: lines(), isFormatting: !movesBetweenHeadings(before, after) };
     return { kind: "data", encodings: [encoding], data: refine(diffData(old, next), comparing) };
   };
   const json = both(decodeJson);
   if (json) return asData("JSON", json);
   const yaml = directive.exec(before)?.[0] === directive.exec(after)?.[0] && both(decodeYaml);
-  if (yaml) return asData("YAML", yaml.every(({ length }) => length === 1) ? yaml.map(([only]) => only) : yaml);
+  if (yaml && !yaml.flat().every(isProse))
+    return asData("YAML", yaml.every(({ length }) => length === 1) ? yaml.map(([only]) => only) : yaml);
   const plain = both(decodeBase64);
   const inner = plain?.every(comparing.mayReveal) && compareTexts(plain[0], plain[1], comparing);
   if (inner) return { ...screenDecoded(inner), encodings: ["base64", ...inner.encodings] };
@@ -166,7 +199,7 @@ function compareTexts(before: string, after: string, comparing: Comparing): Text
   return { kind: "lines", encodings: [], lines: lines(), isFormatting: false };
 }
 
-function diffData(before: Json | undefined, after: Json | undefined): DiffNode {
+export function diffData(before: Json | undefined, after: Json | undefined): DiffNode {
   const view = { before, after, unknown: false, beforeSensitive: false, afterSensitive: false, replacePaths: [] };
   return diffJson(view, { sequences: "positional", writeOnlyFollow: "object", blanks: "asText" });
 }

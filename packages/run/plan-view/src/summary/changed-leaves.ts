@@ -1,14 +1,18 @@
-import { escapeLine, formatCount, groupBy, quoted } from "@landform/diagnostics";
-import { formatJson, type Json, jsonEqual } from "@landform/json-output";
+import { groupBy, memoize } from "@landform/diagnostics";
+import { jsonEqual } from "@landform/json-output";
 import { type DiffLine, type DiffNode, formattingNote, hiddenValue, type TextDiff } from "../diff/diff-node.js";
 import { attributeName, quotedKey } from "../render/layout.js";
-import { isBlank, isHidden, nameOf, partsOf, primitiveOf } from "../smallest/sides.js";
-import { smallestDiff } from "../smallest/smallest-diff.js";
+import type { ReviewItem } from "../review/review-items.js";
+import { changedParts, isBlank, isBulky, nameOf, partsOf, primitiveOf } from "../smallest/sides.js";
+import { breadthOf, brief, shown, transition } from "./brief-values.js";
+import { importance } from "./importance.js";
 
 /** An innermost change of an object. It comes from the diff tree, so it has no sensitive value or key. */
 export interface ChangedLeaf extends LeafPath {
   /** Such as `5 → 2` or `+ "a"`. Empty if the values are unknown. */
   readonly change: string;
+  /** One of `importance`. */
+  readonly rank: number;
 }
 
 interface LeafPath {
@@ -18,25 +22,34 @@ interface LeafPath {
   readonly name: string;
 }
 
+export const leavesOfItem = memoize((item: ReviewItem) => changedLeaves(item.shortDiff()));
+
+/** `diff` is a smallest diff. */
 export function changedLeaves(diff: DiffNode): readonly ChangedLeaf[] {
-  return leavesIn(smallestDiff(diff), { path: "", name: "" });
+  return leavesIn(diff, { path: "", name: "" });
+}
+
+/** Such as `replicas 5 → 2`. */
+export function phraseOf({ name, change }: ChangedLeaf): string {
+  return `${name} ${change}`.trimEnd();
 }
 
 function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
   if (node.action === "no-op") return [];
-  const leaf = (change: string): readonly ChangedLeaf[] => [{ path: place.path, name: place.name, change }];
-  const whole = () => (node.action === "update" ? [] : leaf(`${node.action === "create" ? "+" : "-"} ${brief(node)}`));
+  const leaf = (change: string, rank = rankOf(node)): readonly ChangedLeaf[] => [{ ...place, change, rank }];
+  const whole = () => (node.action === "update" || node.copyOf !== undefined ? [] : [wholeLeaf(node, place)]);
   switch (node.kind) {
     case "primitive":
       if (node.text) return textLeaves(node.text, place);
+      if (node.action !== "update" && isBulky(node)) return whole();
       return jsonEqual(node.before, node.after) ? whole() : leaf(transition(node.before, node.after));
     case "sensitive":
     case "sensitiveBlock":
-      return leaf(hiddenValue);
+      return leaf(hiddenValue, importance.hidden);
     case "writeOnly":
       return [];
     case "unknown":
-      return leaf("");
+      return leaf("", node.isComputed ? importance.computed : importance.unknown);
     case "typeChange":
       return leaf(`${brief(node.before)} → ${brief(node.after)}`);
     case "list":
@@ -46,10 +59,21 @@ function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
     case "object":
     case "block": {
       const step = node.kind === "map" ? entry : member;
-      const changed = [...partsOf(node)].filter(([, { action }]) => action !== "no-op");
+      const changed = changedParts(node);
       return changed.length === 0 ? whole() : changed.flatMap(([key, part]) => leavesIn(part, step(place, key)));
     }
   }
+}
+
+function wholeLeaf(side: DiffNode, place: LeafPath): ChangedLeaf {
+  return { ...place, change: `${side.action === "create" ? "+" : "-"} ${brief(side)}`, rank: rankOf(side) };
+}
+
+function rankOf(node: DiffNode): number {
+  if (node.action === "delete") return importance.removed;
+  const breadth = breadthOf(node.kind === "typeChange" ? node.after : node);
+  if (breadth > 0) return breadth > 1 ? importance.everything : importance.wildcard;
+  return node.action === "create" ? importance.added : importance.changed;
 }
 
 function member(place: LeafPath, key: string): LeafPath {
@@ -65,9 +89,10 @@ function entry({ path, name }: LeafPath, key: string): LeafPath {
 function elementLeaves(elements: readonly DiffNode[], isSet: boolean, place: LeafPath): readonly ChangedLeaf[] {
   const having = (wanted: DiffNode["action"]) => elements.filter(({ action }) => action === wanted);
   const added = having("create").filter(({ kind }) => kind !== "unknown");
+  const unknown = having("create").find(({ kind }) => kind === "unknown");
   // An unknown element may turn out to be one of those that seem to be removed.
-  const removals = added.length < having("create").length ? [""] : wholeElements(having("delete"), "-");
-  const whole = [...removals, ...wholeElements(added, "+")];
+  const removals = unknown ? leavesIn(unknown, place) : having("delete").map((each) => wholeLeaf(each, place));
+  const whole = [...removals, ...added.map((each) => wholeLeaf(each, place))];
   const isReordered = elements.some(({ movedFrom }) => movedFrom !== undefined);
   const remaining = elements.filter(({ action }) => action !== "delete");
   const byName = groupBy(remaining, nameOf);
@@ -82,9 +107,12 @@ function elementLeaves(elements: readonly DiffNode[], isSet: boolean, place: Lea
       ? leavesIn(element, { path: `${place.path}[${index}]`, name: place.name + stepTo(element, index) })
       : [],
   );
-  if (isReordered) whole.push(updated.length + whole.length === 0 ? "(only the order differs)" : "(the order differs)");
-  if (whole.length === 0) return updated;
-  return [...updated.map((leaf) => ({ ...leaf, path: place.path })), ...whole.map((change) => ({ ...place, change }))];
+  if (whole.length === 0 && !isReordered) return updated;
+  // A provider computes the defaults of a block again when its index changes.
+  const edited = updated.filter(({ rank }) => rank !== importance.computed || isSet);
+  const order = edited.length + whole.length === 0 ? "(only the order differs)" : "(the order differs)";
+  if (isReordered) whole.push({ ...place, change: order, rank: importance.added });
+  return [...edited.map((leaf) => ({ ...leaf, path: place.path })), ...whole];
 }
 
 /** An unchanged value that only this element of a set has, such as `[from_port=80]`. Empty if there is none. */
@@ -97,35 +125,17 @@ function distinction(element: DiffNode, all: readonly DiffNode[]): string {
   return "";
 }
 
-const mostParts = 4;
-
-/** Elements that are added or removed. Many objects are only counted. */
-function wholeElements(elements: readonly DiffNode[], sign: "+" | "-"): readonly string[] {
-  if (elements.length <= 2 || elements.every(({ kind }) => kind === "primitive"))
-    return elements.map((element) => `${sign} ${brief(element)}`);
-  return [`(${formatCount(elements.length)} ${sign === "+" ? "added" : "removed"})`];
-}
-
-/** The start of a value that is added or removed as a whole, with its name first. */
-function brief(side: DiffNode, depth = 0): string {
-  if (side.kind === "primitive") return shown(side.after ?? side.before);
-  if (side.kind === "unknown") return "(known after apply)";
-  if (isHidden(side) || side.kind === "writeOnly") return hiddenValue;
-  const isSequence = side.kind === "list" || side.kind === "set";
-  const isName = (part: DiffNode): number => Number(part.kind === "primitive" && primitiveOf(part) === nameOf(side));
-  const parts = [...partsOf(side)].filter(([, part]) => isSequence || !isBlank(part));
-  const texts = parts
-    .sort(([, a], [, b]) => isName(b) - isName(a))
-    .slice(0, Math.max(0, mostParts - 2 * depth))
-    .map(([key, part]) => `${isSequence ? "" : `${attributeName(key)} = `}${brief(part, depth + 1)}`);
-  const list = [...texts, ...(texts.length < parts.length ? ["…"] : [])].join(", ");
-  return isSequence ? `[${list}]` : `{${list}}`;
-}
+const blankOrComment = /^[-+] " *[#"]|^" *#.* → " *#/;
 
 function textLeaves(text: TextDiff, place: LeafPath): readonly ChangedLeaf[] {
   if (text.kind === "data") return leavesIn(text.data, place);
-  if (text.isFormatting) return [{ ...place, change: `(${formattingNote})` }];
-  return changedLines(text.lines).map(([line, change]) => ({ ...place, name: `${place.name} line ${line}`, change }));
+  if (text.isFormatting) return [{ ...place, change: `(${formattingNote})`, rank: importance.formatting }];
+  return changedLines(text.lines).map(([line, change]) => ({
+    ...place,
+    name: `${place.name} line ${line}`,
+    change,
+    rank: blankOrComment.test(change) ? importance.formatting : importance.changed,
+  }));
 }
 
 /** Each change with its line in the new text. Removed lines are compared with those that take their place. */
@@ -144,38 +154,4 @@ function changedLines(lines: readonly DiffLine[]): readonly (readonly [number, s
     }
   }
   return changes;
-}
-
-const longestValue = 40;
-/** How much of the common start of two long strings is kept. */
-const context = 12;
-
-function transition(before: Json, after: Json): string {
-  if (before === hiddenValue && after === hiddenValue) return hiddenValue;
-  if (typeof before !== "string" || typeof after !== "string") {
-    const [old, next] = [shown(before), shown(after)];
-    return old === next ? `${formatJson(before)} → ${formatJson(after)}` : `${old} → ${next}`;
-  }
-  let common = 0;
-  if (Math.max(before.length, after.length) > longestValue)
-    while (common < before.length && before[common] === after[common]) common++;
-  const start = Math.max(0, common - context);
-  return `${shown(before, start)} → ${shown(after, start)}`;
-}
-
-/** Many providers keep numbers in strings, so those have no quotes. A long string is cut to a part from `start`. */
-function shown(value: Json, start?: number): string {
-  if (typeof value !== "string") return formatJson(value);
-  if (value === hiddenValue || /^\d{1,15}$/.test(value)) return value;
-  return escapeLine(quoted(start === undefined ? withoutMiddle(value) : partFrom(value, start)));
-}
-
-/** Names such as ARNs differ at their ends. */
-function withoutMiddle(text: string): string {
-  return text.length <= 2 * longestValue ? text : `${text.slice(0, longestValue)}…${text.slice(-longestValue)}`;
-}
-
-function partFrom(text: string, start: number): string {
-  const end = start + longestValue;
-  return `${start > 0 ? "…" : ""}${text.slice(start, end)}${end < text.length ? "…" : ""}`;
 }

@@ -5,6 +5,7 @@ import type { CauseStep } from "../review/cause-step.js";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
 import { qualifierOf, type ReviewItem, reviewItems } from "../review/review-items.js";
+import { type ChangedLeaf, phraseOf } from "./changed-leaves.js";
 import {
   dataSources,
   firstCauses,
@@ -22,6 +23,7 @@ import {
   outsideCauses,
   replacingLeaves,
   sourcesOf,
+  writtenLeaves,
 } from "./update-causes.js";
 
 /** Instances of one block that change in the same way. */
@@ -161,7 +163,7 @@ function groupAlike(
     shared: { kind: item.kind, block: item.block, attributes: isUpdate(item) ? changedAttributes(item, details) : [] },
   }));
   const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, qualifierOf(item), reasonOf(item)]));
-  return [...alike.values()].flatMap((members) =>
+  return [...alike.values()].flatMap(splitByValues).flatMap((members) =>
     members.slice(0, 1).map(({ shared }) => ({
       ...shared,
       items: members.map(({ item }) => item),
@@ -173,6 +175,21 @@ function groupAlike(
       consequences: [],
     })),
   );
+}
+
+/** The updates of one block get at most this many lines. */
+const mostVariants = 4;
+
+/** Separate updates by their values, or else by the paths that change, unless there are too many variants of both. */
+function splitByValues<Member extends { readonly item: ReviewItem }>(
+  members: readonly Member[],
+): readonly (readonly Member[])[] {
+  if (members.length === 1 || members[0]?.item.kind !== "update") return [members];
+  for (const describe of [phraseOf, ({ name }: ChangedLeaf) => name]) {
+    const variants = groupBy(members, ({ item }) => writtenLeaves(item).map(describe).join());
+    if (variants.size <= mostVariants) return [...variants.values()];
+  }
+  return [members];
 }
 
 /** Computed attributes that merely become unknown follow from the others, so they count only if there are no others. */

@@ -1,7 +1,8 @@
 import { groupBy } from "@landform/diagnostics";
 import type { ReviewedPlan } from "../review/review.js";
 import { type ReviewItem, reviewItems } from "../review/review-items.js";
-import { changedLeaves } from "./changed-leaves.js";
+import { leavesOfItem, phraseOf } from "./changed-leaves.js";
+import { attributeOf } from "./importance.js";
 
 /** A change of a value that cannot be made in place. */
 export interface ReplacingValue {
@@ -26,7 +27,7 @@ export function replacingValues(plans: readonly ReviewedPlan[]): readonly Replac
 
 function changesOf(item: ReviewItem): readonly string[] {
   const forcing = (item.change?.change.replace_paths ?? []).map(([attribute]) => attribute);
-  return changedLeaves(item.diff())
-    .filter(({ path, change }) => change !== "" && forcing.includes(path.split(/[.[]/)[0]))
-    .map(({ name, change }) => `${name} ${change}`);
+  return leavesOfItem(item)
+    .filter(({ path, change }) => change !== "" && forcing.includes(attributeOf(path)))
+    .map(phraseOf);
 }

@@ -1,7 +1,7 @@
 import { escapeLine, formatCount, groupBy } from "@landform/diagnostics";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
-import { signOf } from "../review/review-items.js";
+import { qualifierOf, signOf } from "../review/review-items.js";
 import { hasChanges } from "../review/totals.js";
 import { consequenceLines } from "./consequences.js";
 import { type ChangeGroup, compareGroups, withConsequences } from "./group-changes.js";
@@ -131,7 +131,7 @@ function widespreadUpdates(all: readonly Owned<ChangeGroup>[]): readonly (readon
     ({ entry }) => entry.kind === "update" && entry.consequences.length + entry.outside.length === 0,
   );
   if (new Set(updates.map(({ entry }) => groupKey(entry))).size <= fewestMerged) return [];
-  const alike = groupBy(updates, ({ entry }) => entry.attributes.join());
+  const alike = groupBy(updates, ({ entry }) => entry.attributes.join() + qualifierOf(entry.items[0]));
   return [...alike.values()].filter((members) => rootsOf(members).length >= fewestMerged);
 }
 

@@ -1,4 +1,4 @@
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount, groupBy, memoize } from "@landform/diagnostics";
 import type { Finding } from "../review/finding.js";
 import { findingsOf } from "../review/findings.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
@@ -6,6 +6,8 @@ import type { PlanDetails, ReviewedPlan } from "../review/review.js";
 import { qualifierOf, reviewItems, signOf } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
 import { besideEqualSources, type ChangeGroup, countItems, groupChanges, sourcesKey } from "./group-changes.js";
+import { importance } from "./importance.js";
+import { writtenLeaves } from "./update-causes.js";
 
 /** What the summary of one plan says, for the terminal and Markdown to lay out. */
 export interface Summary {
@@ -85,7 +87,8 @@ export function groupName({ kind, items, block }: ChangeGroup, code: (address: s
   const blocks = blockCount(items);
   const [module = "", ...others] = new Set(items.map((item) => item.module));
   const where = module === "" || others.length > 0 ? "" : ` of ${code(module)}`;
-  if (blocks > 1) return `${counted(items.length, "object")} in ${counted(blocks, "block")}${where}`;
+  if (blocks > 1)
+    return `${counted(items.length, "object")} in ${counted(blocks, "block")}${where}${qualifierOf(items[0])}`;
   const name = items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
   return kind === "drift" && items[0]?.change?.change.actions[0] === "delete"
     ? `${name} (deleted)`
@@ -111,9 +114,11 @@ export function joined(alike: readonly ChangeGroup[]): readonly ChangeGroup[] {
 /** A change to the same attributes of many blocks, such as a new tag, is one line. That line names no block. */
 function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
   const merged = (all: readonly ChangeGroup[], keyOf: (group: ChangeGroup) => unknown): readonly ChangeGroup[] =>
-    [...groupBy(all, (group) => JSON.stringify([group.attributes, group.causes, keyOf(group)])).values()].flatMap(
-      (alike) => (alike.length < 4 ? alike : joined(alike)),
-    );
+    [
+      ...groupBy(all, (group) =>
+        JSON.stringify([group.attributes, group.causes, qualifierOf(group.items[0]), keyOf(group)]),
+      ).values(),
+    ].flatMap((alike) => (alike.length < 4 ? alike : joined(alike)));
   const bySources = merged(groups, sourcesKey);
   return bySources.length <= mostGroups ? bySources : merged(bySources, () => "");
 }
@@ -146,11 +151,20 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
   if (isDestructive(kind)) return section(mergedDestructions(others));
   const groups = kind === "update" && others.length > mostGroups ? mergedUpdates(others) : others;
   if (groups.length <= mostGroups) return section(groups);
-  const largestFirst = groups.toSorted((a, b) => b.items.length - a.items.length);
-  const rest = largestFirst.slice(mostGroups - 1);
+  const ranked = groups.toSorted((a, b) => urgencyOf(b) - urgencyOf(a) || b.items.length - a.items.length);
+  const rest = ranked.slice(mostGroups - 1);
   const blocks = counted(blockCount(rest.flatMap(({ items }) => items)), "block");
-  return section(largestFirst.slice(0, mostGroups - 1), `and ${formatCount(countItems(rest))} more in ${blocks}`);
+  return section(ranked.slice(0, mostGroups - 1), `and ${formatCount(countItems(rest))} more in ${blocks}`);
 }
+
+/** Where not all updates are listed, imports and new wildcards are kept first, and those without a known value last. */
+export const urgencyOf = memoize(({ kind, items: [first] }: ChangeGroup): number => {
+  if (kind !== "update" || first === undefined) return 0;
+  const has = (least: number): boolean => writtenLeaves(first).some(({ rank }) => rank <= least);
+  return first.change?.change.importing !== undefined || has(importance.everything)
+    ? 2
+    : Number(has(importance.hidden));
+});
 
 /** The lines that name a destructive group: the first few instances of each block. `code` marks up an address. */
 export function instanceNames(

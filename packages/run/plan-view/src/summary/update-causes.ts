@@ -2,8 +2,10 @@
 import { formatCount, groupBy, memoize } from "@landform/diagnostics";
 import { allSteps, type CauseStep } from "../review/cause-step.js";
 import { type ReviewItem, withoutKeys } from "../review/review-items.js";
-import { type ChangedLeaf, changedLeaves } from "./changed-leaves.js";
+import { partsOf } from "../smallest/sides.js";
+import { type ChangedLeaf, leavesOfItem, phraseOf } from "./changed-leaves.js";
 import { dataSources, firstSettings, isSettledByData, statesDoubt, withDoubt } from "./first-causes.js";
+import { attributeOf, importance, mostImportantFirst } from "./importance.js";
 
 /** What a change does to values that were changed outside, or what else it changes. */
 export interface OutsideCause {
@@ -29,27 +31,35 @@ export function outsideCauses(items: readonly ReviewItem[]): readonly OutsideCau
 }
 
 /**
- * The values that change in `items` for the wanted causes, such as `replicas 5 → 2`. Where the items differ in a value,
- * only its name is given.
+ * The values that change in `items` for the wanted causes, such as `replicas 5 → 2`, the most important first. Where the
+ * items differ in a value, only its name is given. A change that only some items have says how many.
  */
 export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly string[] {
-  const perItem = items.map((item) => [
-    ...new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : []))),
-  ]);
-  return [...groupBy(perItem.flat(), ({ name }) => name)].flatMap(([name, leaves]) => {
-    const changes = groupBy(leaves, ({ change }) => change);
-    const isShared = [...changes.values()].every((alike) => alike.length === leaves.length / changes.size);
-    const isUniform =
-      items.length === 1 || changes.size === 1 || (isShared && leaves.length === changes.size * items.length);
-    return isUniform ? Array.from(changes.keys(), (change) => `${name} ${change}`.trimEnd()) : name;
+  const perItem = items.flatMap((item) => {
+    const leaves = new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
+    return [...groupBy([...leaves], ({ name }) => name).values()];
   });
+  const merged = [...groupBy(perItem, ([leaf]) => leaf?.name).values()].flatMap((owners) => {
+    const [first = []] = owners;
+    const isUniform = new Set(owners.map((leaves) => leaves.map(phraseOf).join())).size === 1;
+    const share =
+      owners.length < items.length ? ` (in ${formatCount(owners.length)} of ${formatCount(items.length)})` : "";
+    const leaves = isUniform ? first : first.slice(0, 1).map((leaf) => ({ ...leaf, change: "" }));
+    return leaves.map((leaf) => ({ ...leaf, phrase: phraseOf(leaf) + share }));
+  });
+  return mostImportantFirst(merged).map(({ phrase }) => phrase);
 }
+
+/** The leaves that have a cause other than the provider's own computing. */
+export const writtenLeaves = memoize((item: ReviewItem): readonly ChangedLeaf[] =>
+  item.causes().flatMap((cause) => leavesOf(cause, item)),
+);
 
 /** As `leafPhrases`, for the known values that force the replacement of `items`. */
 export function replacingLeaves(items: readonly ReviewItem[]): readonly string[] {
   const [first = [], ...others] = items.map(forcingLeaves);
   const allHave = (isAlike: (leaf: ChangedLeaf) => boolean): boolean => others.every((leaves) => leaves.some(isAlike));
-  const phrases = first.flatMap(({ name, change }) => {
+  const phrases = mostImportantFirst(first).flatMap(({ name, change }) => {
     if (allHave((leaf) => leaf.name === name && leaf.change === change)) return `${name} ${change}`;
     return allHave((leaf) => leaf.name === name) ? name : [];
   });
@@ -61,15 +71,17 @@ function forcingLeaves(item: ReviewItem): readonly ChangedLeaf[] {
   return forcing.flatMap((cause) => leavesOf(cause, item)).filter(({ change }) => change !== "");
 }
 
-const leavesOfItem = memoize((item: ReviewItem) =>
-  changedLeaves(item.diff()).map((leaf) => ({ leaf, key: pathKey(leaf.path) })),
+const keyedLeaves = memoize((item: ReviewItem) =>
+  leavesOfItem(item).map((leaf) => ({ leaf, key: pathKey(leaf.path) })),
 );
 
 function leavesOf({ attribute }: CauseStep, item: ReviewItem): readonly ChangedLeaf[] {
   if (attribute === undefined) return [];
   const wanted = pathKey(attribute);
-  const found = leavesOfItem(item).filter(({ key }) => key.startsWith(wanted) || wanted.startsWith(key));
-  return found.length > 0 ? found.map(({ leaf }) => leaf) : [{ path: attribute, name: attribute, change: "" }];
+  const found = keyedLeaves(item).filter(({ key }) => key.startsWith(wanted) || wanted.startsWith(key));
+  const isCopy = partsOf(item.shortDiff()).get(attributeOf(attribute))?.copyOf !== undefined;
+  if (found.length > 0 || isCopy) return found.map(({ leaf }) => leaf);
+  return [{ path: attribute, name: attribute, change: "", rank: importance.unknown }];
 }
 
 /** Equal for `a.b` and `a["b"]`, because the diff of an attribute of any type cannot tell a map from an object. */

@@ -103,6 +103,7 @@ function entry(change: PageChange, index: number): HTMLElement {
       "small",
       {},
       severity && html("b", { class: severity }, `${severity} · `),
+      change.condition !== undefined && html("b", { class: "warning" }, `${change.condition} · `),
       outside,
       caption || (!outside && title.toLowerCase()),
     ),
