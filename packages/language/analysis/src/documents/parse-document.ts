@@ -1,4 +1,4 @@
-// Parses JSON and YAML into HCL expressions with source ranges, for `drift` and for the causes of changes.
+// Parses JSON and YAML into HCL expressions with source ranges, for `drift`.
 // It is an entry of its own, so that the rest of the package needs no YAML library.
 
 import { boolValue, dynamicNull, numberValue, parseNumber, stringValue, type Value } from "@landform/cty";
@@ -31,19 +31,15 @@ export function yamlDocument(source: Uint8Array, filename: string): Expression |
     const [start = 0, end = 0] = (isNode(node) && node.range) || [];
     return { filename, start: position(start), end: position(end) };
   };
-  const converted = new Map<unknown, Expression>();
+  // The library's `Alias.resolve` would walk the whole document for each alias.
+  const anchors = new Map<string, Expression>();
   const convert = (node: unknown): Expression => {
-    const range = rangeOf(node);
-    const known = converted.get(node);
-    if (known) return known;
-    // This placeholder ends the recursion if an alias is inside its own anchor.
-    converted.set(node, { kind: "literal", range, value: dynamicNull });
-    const expression = nodeOf(node, range);
-    converted.set(node, expression);
+    const expression = nodeOf(node, rangeOf(node));
+    if (isNode(node) && node.anchor) anchors.set(node.anchor, expression);
     return expression;
   };
   const nodeOf = (node: unknown, range: SourceRange): Expression => {
-    if (isAlias(node)) return { kind: "parentheses", range, inner: convert(node.resolve(document)) };
+    if (isAlias(node)) return { kind: "parentheses", range, inner: anchors.get(node.source) ?? convert(undefined) };
     if (isSeq(node)) return { kind: "tuple", range, openRange: range, elements: node.items.map(convert) };
     if (!isMap(node)) return { kind: "literal", range, value: scalarValue(node) };
     const items = node.items.map(({ key, value }) => objectItem(String(key), rangeOf(key), convert(value)));
