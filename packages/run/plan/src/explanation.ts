@@ -102,6 +102,8 @@ export interface Origin {
   readonly role?: "input" | "default" | "moduleDefault" | "none";
   /** Its value accounts for what is new in the value being explained. */
   readonly hasNewValue?: boolean;
+  /** It applies only where nothing overrides it, so it may be unchanged, and an override deleted. */
+  readonly isFallback?: boolean;
   /** Of a data file, which ends a trace. */
   readonly data?: DataPlace;
   /** It may have changed instead of the data file that shows the change. */
@@ -123,6 +125,7 @@ export interface DataPlace {
    * - `changed`: the attribute is the text of the file, or its digest.
    * - `key`: it has the key of a new instance.
    * - `missing`: instances are named after files, and there is none for this one.
+   * - `bundle`: it is the entry of a bundle whose digest is new in the attribute.
    */
-  readonly evidence?: "new-value" | "changed" | "key" | "missing";
+  readonly evidence?: "new-value" | "changed" | "key" | "missing" | "bundle";
 }

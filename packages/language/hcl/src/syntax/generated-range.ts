@@ -8,6 +8,8 @@ export interface Provenance {
   readonly literalsIn: (caller: SourceRange) => readonly { readonly text: string; readonly range: SourceRange }[];
   /** The variables whose values the code had read. */
   readonly knownVariables: readonly string[];
+  /** The bundles that the declaration uses: the entry file of each, and the digests of its archive. */
+  readonly bundles?: readonly { readonly entry: string; readonly digests: readonly string[] }[];
   /** The value is written out here, so neither callers nor variables have a part in it. */
   readonly isLiteral?: boolean;
 }

@@ -1,6 +1,7 @@
-// What decides which argument gives the result of `coalesce`, `merge` and `lookup`.
+// What decides which argument gives the result of `coalesce`, `merge`, `lookup` and a conditional.
 
 import { asMap, type Value } from "@landform/cty";
+import { type Expression, functionCallsIn, type Traversal, traversalsIn } from "@landform/hcl";
 import { keyOf, matches, type SelectorStep, stepOf } from "../evaluate/selector.js";
 import type { Outcome } from "./evaluations.js";
 import { listIn } from "./rearranged-parts.js";
@@ -23,6 +24,18 @@ export function mayOverride(maps: readonly Outcome[], step: SelectorStep): boole
   const keys = maps.map(keysOf);
   const selected = keys.flatMap((each) => each ?? []).filter((key) => matches(step, key));
   return (maps.length > 1 && keys.includes(undefined)) || new Set(selected).size < selected.length;
+}
+
+/** Whether `condition` tests what `branch` gives, as in `var.size != null ? var.size : local.size`. */
+export function guards(condition: Expression, branch: Expression): boolean {
+  const nameOf = ({ root, steps: [first] }: Traversal): string =>
+    `${root}.${first?.kind === "attribute" ? first.name : ""}`;
+  const tested = new Set(traversalsIn(condition).map(nameOf));
+  return traversalsIn(branch).some((traversal) => tested.has(nameOf(traversal)));
+}
+
+export function testsForFile(condition: Expression): boolean {
+  return functionCallsIn(condition).some(({ name }) => name === "fileexists");
 }
 
 function keysOf(map: Outcome): readonly string[] | undefined {

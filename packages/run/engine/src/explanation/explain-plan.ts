@@ -20,6 +20,7 @@ import { type RemovedBlock, removalOf, removedBlocks } from "../refactoring/remo
 import { canTrigger } from "../resource/replace-triggers.js";
 import { type ExpressionContext, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { attributeCauses } from "./attribute-causes.js";
+import { WorkBudget } from "./data-files/work-budget.js";
 import type { Explaining } from "./explaining.js";
 import { type OriginInput, traceExpression } from "./find-origins.js";
 import { indexMoves, type MoveIndex, moveCauses } from "./move-causes.js";
@@ -46,7 +47,15 @@ export function createExplainer(input: ExplainInput): Explainer {
   const { lifecycleRules: rules = [] } = plan;
   const sources = new ReferenceSources(config, schemas);
   const values = new PlannedValues(input, sources);
-  const origins: OriginInput = { plan, sources, schemas, values, trees: new Map(), changes: new PlannedChanges(plan) };
+  const origins: OriginInput = {
+    plan,
+    sources,
+    schemas,
+    values,
+    trees: new Map(),
+    budget: new WorkBudget(),
+    changes: new PlannedChanges(plan),
+  };
   const statements: Statements = { moves: indexMoves(config), removed: removedBlocks(config, dialect), dialect };
   return {
     resource(change) {

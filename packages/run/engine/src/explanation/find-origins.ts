@@ -19,11 +19,11 @@ import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { ExpressionContext, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { createDataTrace, type DataInput, type DataTrace, withDataPlaces } from "./data-files/data-origins.js";
 import { type UseContext, usesIn } from "./find-uses.js";
-import { addsNothing, hasNewValue, lacksRemovedEntry, selected, showsAsNew } from "./origin-roles.js";
+import { addsNothing, hasNewValue, lacksRemovedEntry, replacesValue, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
 import { withProgramOrigins } from "./program-origins.js";
-import { type FileUse, isPartial, type ReferenceUse, type Use, useOf } from "./use.js";
+import { type FileUse, isPartial, type Precedence, type ReferenceUse, type Use, useOf } from "./use.js";
 import { namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
 export interface OriginInput extends DataInput {
@@ -77,7 +77,7 @@ export function handlesSecret(expression: Expression): boolean {
   return functionCallsIn(expression).some(({ name }) => name.endsWith("sensitive"));
 }
 
-interface Trace extends OriginInput {
+interface Trace extends OriginInput, Precedence {
   readonly seen: Set<string>;
   readonly depth: number;
   /** Without it, data files are left out. */
@@ -122,8 +122,13 @@ function originsOfAll(uses: readonly Use[], place: ExpressionContext, trace: Tra
 function originsOf(use: Use, place: ExpressionContext, trace: Trace): readonly Origin[] {
   const isUncertain = trace.isUncertain === true || use.doubt !== undefined;
   const isChoice = trace.isChoice !== false && (use.isChoice ?? trace.isChoice);
-  if ("read" in use) return fileOrigins({ ...use, isChoice, ...(isUncertain && { doubt: "subject" }) }, trace);
-  const origins = subjectOrigins(use, place, { ...trace, isUncertain, isChoice });
+  const isFallback = (trace.isFallback || use.isFallback) && replacesValue(trace.compared);
+  const isOverride = trace.isOverride || use.isOverride;
+  const roles = { isChoice, isFallback, isOverride };
+  if ("read" in use) return fileOrigins({ ...use, ...roles, ...(isUncertain && { doubt: "subject" }) }, trace);
+  const found = subjectOrigins(use, place, { ...trace, ...roles, isUncertain });
+  const origins = isFallback ? found.map((origin) => ({ isFallback, ...origin })) : found;
+  if (isOverride) for (const { name } of origins) trace.data?.overrides.add(name);
   if (isChoice) for (const { name } of origins) trace.data?.choices.add(name);
   return trace.isUncertain === true || use.doubt === "subject" ? origins.map(asUncertain) : origins;
 }
@@ -237,14 +242,15 @@ function settingOf(
   selector: Selector,
   place: ExpressionContext,
   { plan, values, compared }: Trace,
-): Pick<Origin, "setBy" | "role"> {
+): Pick<Origin, "setBy" | "role" | "isFallback"> {
   const isRoot = place.module.length === 0;
   if (isRoot && (plan.variables.has(name) || plan.ephemeralVariables.includes(name))) {
     const source = plan.variableSources?.get(name);
     return { role: "input", ...(source && { setBy: sourceOfPart(source, selector) }) };
   }
   const isNew = showsAsNew(values.named("var", name, place), selector, compared);
-  return { role: isNew ? "input" : isRoot ? "default" : "moduleDefault", setBy: { kind: "default" } };
+  const role = isNew ? "input" : isRoot ? "default" : "moduleDefault";
+  return { role, setBy: { kind: "default" }, ...(replacesValue(compared) && { isFallback: true }) };
 }
 
 /** The elements of a set do not have the keys that they had before their conversion. */

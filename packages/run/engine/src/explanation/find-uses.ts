@@ -2,6 +2,7 @@ import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, groupBy } from "@landform/diagnostics";
 import {
   type BinaryExpression,
+  type ConditionalExpression,
   type Expression,
   type ForExpression,
   type FunctionCallExpression,
@@ -27,7 +28,7 @@ import {
   selectorId,
   stepOf,
 } from "../evaluate/selector.js";
-import { hasKey, isEmpty, mayOverride } from "./chosen-arguments.js";
+import { guards, hasKey, isEmpty, mayOverride, testsForFile } from "./chosen-arguments.js";
 import { fileReadOf, readsFile } from "./data-files/file-reads.js";
 import {
   type Evaluations,
@@ -42,7 +43,7 @@ import {
 } from "./evaluations.js";
 import { listIn, rearrangedParts } from "./rearranged-parts.js";
 import { elementGiving, elementsIn, givingKey, relevantIterations, stepIn } from "./relevant-iterations.js";
-import { after, choosing, isPartial, type Use, uncertainIf, useOf } from "./use.js";
+import { after, choosing, isPartial, type Use, uncertainIf, useOf, withPrecedence } from "./use.js";
 
 export interface UseContext {
   readonly evaluations: Evaluations;
@@ -85,14 +86,8 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
     case "parentheses":
     case "templateWrap":
       return usesIn(expression.inner, selector, context);
-    case "conditional": {
-      const [ifTrue, ifFalse] = split(context.evaluations, expression.condition, truthOf);
-      return [
-        ...choosing(usesIn(expression.condition, [], context)),
-        ...usesIn(expression.whenTrue, selector, { ...context, evaluations: ifTrue }),
-        ...usesIn(expression.whenFalse, selector, { ...context, evaluations: ifFalse }),
-      ];
-    }
+    case "conditional":
+      return usesInConditional(expression, selector, context);
     case "object":
       return expression.items.flatMap((item) => usesInItem(item, selector, context));
     case "tuple":
@@ -118,6 +113,23 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
 
 function usesInAll(all: readonly (Expression | undefined)[], selector: Selector, context: UseContext): readonly Use[] {
   return all.flatMap((expression) => (expression === undefined ? [] : usesIn(expression, selector, context)));
+}
+
+function usesInConditional(
+  { condition, whenTrue, whenFalse }: ConditionalExpression,
+  selector: Selector,
+  context: UseContext,
+): readonly Use[] {
+  const [ifTrue, ifFalse] = split(context.evaluations, condition, truthOf);
+  const inBranch = (branch: Expression, evaluations: Evaluations, isFallback: boolean): readonly Use[] =>
+    withPrecedence({ isFallback }, usesIn(branch, selector, { ...context, evaluations }));
+  const prefersTrue = guards(condition, whenTrue) || testsForFile(condition);
+  const prefersFalse = guards(condition, whenFalse);
+  return [
+    ...withPrecedence({ isOverride: prefersTrue !== prefersFalse }, choosing(usesIn(condition, [], context))),
+    ...inBranch(whenTrue, ifTrue, prefersFalse && !prefersTrue),
+    ...inBranch(whenFalse, ifFalse, prefersTrue && !prefersFalse),
+  ];
 }
 
 /** Where some operands settle `&&` or `||`, a change of another would leave the result as it is. */
@@ -303,8 +315,8 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
       if (second === undefined) return [];
       const [, evaluations] = split(context.evaluations, first, hasKey(staticKey(second, context)));
       return [
-        ...usesInIndex(first, second, selector, context),
-        ...usesInAll([third], selector, { ...context, evaluations }),
+        ...withPrecedence({ isOverride: evaluations.length > 0 }, usesInIndex(first, second, selector, context)),
+        ...withPrecedence({ isFallback: true }, usesInAll([third], selector, { ...context, evaluations })),
       ];
     }
     case "keys":
@@ -352,7 +364,11 @@ function usesInMerge(
   });
   return args.flatMap((argument, at) => {
     const uses = usesIn(argument, isList(at) && selector.length > 0 ? [anyKey, ...selector] : selector, context);
-    return uncertainIf(hasOverrides && (expandLast || at < args.length - 1), uses);
+    const isFallback = expandLast || at < args.length - 1;
+    return withPrecedence(
+      { isFallback, isOverride: expandLast || at > 0 },
+      uncertainIf(hasOverrides && isFallback, uses),
+    );
   });
 }
 
@@ -391,10 +407,10 @@ function usesUpToFirst(
   isTaken: (outcome: Value | "error") => boolean | undefined,
 ): readonly (readonly Use[])[] {
   let { evaluations } = context;
-  return candidates.map((candidate) => {
+  return candidates.map((candidate, at) => {
     const uses = usesIn(candidate, selector, { ...context, evaluations });
     [, evaluations] = split(evaluations, candidate, isTaken);
-    return uses;
+    return withPrecedence({ isFallback: at > 0, isOverride: evaluations.length > 0 }, uses);
   });
 }
 

@@ -42,6 +42,11 @@ export function hasNewValue(value: Value, selector: Selector, compared: Compared
   return textsOf(part).some((text) => hasWord(after, text) && !hasWord(before, text));
 }
 
+/** Whether one value replaces another. Only then can a deleted override have uncovered a fallback. */
+export function replacesValue(compared: Compared | undefined): boolean {
+  return !isMissing(compared?.before) && !isMissing(compared?.after);
+}
+
 /** Whether an entry is removed, and the selected part of `value` lacks it too. */
 export function lacksRemovedEntry(value: Value, selector: Selector, compared: Compared | undefined): boolean {
   const isRemoved = compared !== undefined && compared.after === undefined;

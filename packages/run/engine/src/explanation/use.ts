@@ -17,7 +17,15 @@ export interface FileUse extends UsedPart {
   readonly decoder?: string;
 }
 
-interface UsedPart {
+/** The place of a value among alternatives, as in `merge`, `try`, `coalesce` and `lookup`. */
+export interface Precedence {
+  /** It applies only where another value is absent, so it may be unchanged, and an override deleted. */
+  readonly isFallback?: boolean | undefined;
+  /** It takes precedence over a fallback. */
+  readonly isOverride?: boolean | undefined;
+}
+
+interface UsedPart extends Precedence {
   /** It only chooses among values, as a key, a condition or a path does. False rules that out for all behind it. */
   readonly isChoice?: boolean | undefined;
   readonly selector: Selector;
@@ -32,6 +40,11 @@ export function useOf(reference: Reference, selector: Selector = []): Use {
 /** Every step that follows more than was asked for must pass its uses through this. */
 export function uncertainIf(isUncertain: boolean, uses: readonly Use[]): readonly Use[] {
   return isUncertain ? uses.map((use) => ({ ...use, doubt: "subject" })) : uses;
+}
+
+export function withPrecedence({ isFallback, isOverride }: Precedence, uses: readonly Use[]): readonly Use[] {
+  if (!isFallback && !isOverride) return uses;
+  return uses.map((use) => ({ ...use, ...(isFallback && { isFallback }), ...(isOverride && { isOverride }) }));
 }
 
 export function choosing(uses: readonly Use[], isChoice = true): readonly Use[] {

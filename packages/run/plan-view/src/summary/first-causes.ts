@@ -24,7 +24,7 @@ export function firstSettings({ steps }: CauseStep): readonly CauseStep[] {
 
 /** The places in data files where a cause ends, and the settings that may have changed instead of them. */
 export function dataSources({ steps }: CauseStep): readonly CauseStep[] {
-  const all = allSteps(steps);
+  const all = allSteps(steps).flatMap((step) => step.omitted ?? step);
   const places = all.filter(({ isData }) => isData).sort((a, b) => Number(!a.hasNewValue) - Number(!b.hasNewValue));
   const rivals = all.flatMap(({ isRival, text, steps: [line] = [] }) =>
     isRival && line ? withDoubt({ ...line, text: line.text || text }) : [],

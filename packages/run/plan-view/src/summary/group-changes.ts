@@ -121,7 +121,23 @@ function leavesOf(
 
 /** `groups` with each moved up to the first one that has the same sources. */
 export function besideEqualSources(groups: readonly ChangeGroup[]): ChangeGroup[] {
-  return [...groupBy(groups, (group) => (group.sources.length === 0 ? group : sourcesKey(group))).values()].flat();
+  return [
+    ...groupBy(withConfirmedSources(groups), (group) =>
+      group.sources.length === 0 ? group : sourcesKey(group),
+    ).values(),
+  ].flat();
+}
+
+/** The sole source of a group needs no doubt if it is the certain source of another. */
+function withConfirmedSources(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
+  const certain = groups.filter(({ sources }) => sources.length === 1 && !sources.some(statesDoubt));
+  const byDoubtedKey = new Map(
+    certain.map((group) => [sourcesKey({ ...group, sources: group.sources.map(withDoubt) }), group.sources]),
+  );
+  return groups.map((group) => {
+    const sources = byDoubtedKey.get(sourcesKey(group));
+    return sources === undefined ? group : { ...group, sources };
+  });
 }
 
 export function sourcesKey({ sources }: ChangeGroup): string {

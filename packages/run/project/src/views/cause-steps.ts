@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { formatPath, type Path, type PathStep, stringValue } from "@landform/cty";
-import { escapeLine, memoize, type SourceLookup, type SourceRange } from "@landform/diagnostics";
+import { escapeLine, formatCount, memoize, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import { isValidIdentifier } from "@landform/hcl";
 import type {
   Action,
@@ -197,9 +197,26 @@ function writtenSteps(written: Written | undefined, lookup: SourceLookup): reado
 /** Uncertain origins stand under one heading, which also covers everything below them. */
 function originSteps(origins: readonly Origin[], sources: SourceLookup): readonly CauseStep[] {
   const isUnderHeading = ({ isUncertain = false, data }: Origin): boolean => isUncertain && data === undefined;
-  const certain = origins.filter((origin) => !isUnderHeading(origin)).map((origin) => originStep(origin, sources));
+  const certain = siblingSteps(
+    origins.filter((origin) => !isUnderHeading(origin)),
+    sources,
+  );
   const uncertain = origins.filter(isUnderHeading).map((origin) => originStep(origin, sources));
   return uncertain.length === 0 ? certain : [...certain, step("may come from:", uncertain)];
+}
+
+const maxListedPlaces = 20;
+
+function siblingSteps(origins: readonly Origin[], sources: SourceLookup): readonly CauseStep[] {
+  const steps = origins.map((origin) => originStep(origin, sources));
+  const places = steps.filter(({ isData }) => isData);
+  if (places.length <= maxListedPlaces + 1) return steps;
+  const omitted = places.slice(maxListedPlaces);
+  return [
+    ...places.slice(0, maxListedPlaces),
+    { text: `and ${formatCount(omitted.length)} more places`, omitted },
+    ...steps.filter(({ isData }) => !isData),
+  ];
 }
 
 const maxListedChanges = 10;
@@ -210,13 +227,20 @@ function originStep(origin: Origin, lookup: SourceLookup): CauseStep {
   const sources = origin.mayBeSecret ? noSources : lookup;
   const line = range && (setBy ? settingStep(name, setBy, range) : sourceStep(range, sources, hideStrings));
   const named = step(`${name}${changedOutside ? " (changed outside since the last run)" : ""}`, [
-    ...(line === undefined ? [] : [isUncertain ? { isUncertain, ...line } : line]),
+    ...(line === undefined ? [] : [withDoubtOf(origin, line)]),
     ...changes.slice(0, maxListedChanges).map(changeStep),
     ...(changes.length > maxListedChanges ? [step(`and ${changes.length - maxListedChanges} more`)] : []),
-    ...(isUncertain ? from.map((origin) => originStep(origin, sources)) : originSteps(from, sources)),
+    ...(isUncertain ? siblingSteps(from, sources) : originSteps(from, sources)),
   ]);
   const judged = hasNewValue ? { hasNewValue, ...named } : named;
   return isRival ? { isRival, ...judged } : judged;
+}
+
+/** An uncertain origin stands under a heading that says so. The setting of a fallback states its own doubt. */
+function withDoubtOf({ isUncertain, isFallback }: Origin, line: CauseStep): CauseStep {
+  if (!isUncertain && !isFallback) return line;
+  const text = line.isSetting && !isUncertain ? `${line.text} (may be the cause)` : line.text;
+  return { isUncertain: true, ...line, text };
 }
 
 const evidenceWords: Readonly<Record<NonNullable<DataPlace["evidence"]>, string>> = {
@@ -224,6 +248,7 @@ const evidenceWords: Readonly<Record<NonNullable<DataPlace["evidence"]>, string>
   changed: "differs from the old value",
   key: "has the new key",
   missing: "does not exist",
+  bundle: "is the entry of the changed bundle",
 };
 
 /** Nothing of a data file is quoted, because nothing marks the secrets in it. */

@@ -13,6 +13,12 @@ const files = {
   "run.tftpl": `#!/bin/sh\nstart --size \${size}\n%{ if size == "large" }\ngrow\n%{ endif }\nwait 5\n`,
   "init.tftpl": "ssh_keys: [${key}]\nfiles:\n  - content: |\n      Port 22\n      Forward yes\n",
   "values.yaml": "script: |\n  set -e\n  echo one\n  exit 0\nconfig: |\n  server:\n    port: 80\nnote: >\n  a\n  b\n",
+  "defaults.yaml": "size: small\nzone: a\n",
+  "prod.yaml": "size: large\nowner: ann\n",
+  "anchors.yaml": "base: &base\n  size: small\ndb:\n  <<: *base\n  size: large\n",
+  "ports.yaml": Array.from({ length: 100 }, (_, at) => `p${at}: old${at}\n`).join(""),
+  "flags.yaml": Array.from({ length: 2500 }, (_, at) => `f${at}: ${at % 2 === 0}\n`).join(""),
+  "prod.auto.tfvars": 'tier = "large"\noverrides = { size = "large" }\n',
   "teams/dev.csv": "name\nann\n",
   "teams/ops.csv": "name\nbob\n",
   "terraform.tfvars": 'size = "small"\na = "one"\nb = "two"\nc = "three"\nkey = "rsa"',
@@ -25,7 +31,12 @@ variable "a" {}
 variable "b" {}
 variable "c" {}
 variable "key" {}
+variable "tier" { default = "" }
+variable "overrides" { default = {} }
 locals {
+  defaults = yamldecode(file("defaults.yaml"))
+  prod = yamldecode(file("prod.yaml"))
+  size = "small"
   nets = { for name in fileset(var.folder, "*.yaml") : trimsuffix(name, ".yaml") => yamldecode(file("\${var.folder}/\${name}")) }
   users = { for row in csvdecode(file("\${path.module}/users.csv")) : row.name => row }
   app = jsondecode(file("app.json"))
@@ -161,4 +172,57 @@ it.each([
     const summary = await summaryAfter(`input = ${value}`, "values.yaml", old, next);
     expect(summary.match(/values\.yaml\S*/g)).toEqual([`values.yaml:${line}`]);
   }
+});
+
+const placesIn = (summary) => summary.match(/\S+\.(?:yaml|tfvars|tf)\b.*/g);
+
+it.each([
+  "merge(local.defaults, local.prod).size",
+  "merge(local.defaults, local.prod)",
+  "jsonencode(merge(local.defaults, local.prod))",
+  'merge([for name in ["defaults", "prod"] : yamldecode(file("${name}.yaml"))]...).size',
+  "try(local.prod.size, local.defaults.size)",
+  'lookup(local.prod, "size", local.defaults.size)',
+  "coalesce(try(local.prod.size, null), local.defaults.size)",
+  "can(local.prod.size) ? local.prod.size : local.defaults.size",
+])("names the fallback and the file that has lost an override in %s", async (value) => {
+  const summary = await summaryAfter(`triggers_replace = ${value}`, "prod.yaml", "size: large\n", "");
+  expect(placesIn(summary)).toEqual([
+    "defaults.yaml:1  has the new value (may be the cause)",
+    "prod.yaml  (may be the cause)",
+  ]);
+});
+
+it.each([
+  ["try(local.prod.size, local.size)", "prod.yaml", "size: large\n", "prod.yaml"],
+  ["merge(local.defaults, var.overrides).size", "prod.auto.tfvars", 'size = "large"', "sets overrides"],
+  ["coalesce(var.tier, var.size)", "prod.auto.tfvars", 'tier = "large"', "sets size"],
+  ['var.tier == "" ? local.defaults.size : var.tier', "prod.auto.tfvars", 'tier = "large"', "defaults.yaml:1"],
+  ["var.tier", "prod.auto.tfvars", 'tier = "large"', "default of tier"],
+  ['merge(local.defaults, { size = "large" })', "main.tf", 'size = "large"', "defaults.yaml:1"],
+  ['file("anchors.yaml")', "anchors.yaml", "  size: large\n", "anchors.yaml:2"],
+  ['yamldecode(file("anchors.yaml")).db.size', "anchors.yaml", "  size: large\n", "anchors.yaml:2"],
+])("has no certain cause for a deleted override in %s", async (value, name, deleted, named) => {
+  const summary = await summaryAfter(`input = ${value}`, name, deleted, "");
+  expect(summary).toContain(named);
+  expect(placesIn(summary).filter((place) => !place.endsWith("(may be the cause)"))).toEqual([]);
+});
+
+it.each([
+  ["an override", "merge(local.defaults, local.prod)", "prod.yaml", "large", "huge", 1],
+  ["an anchor", 'file("anchors.yaml")', "anchors.yaml", "small", "tiny", 2],
+  ["one of many equal values", 'file("flags.yaml")', "flags.yaml", "f7: false", "f7: true", 8],
+])("is certain of %s", async (_, value, name, old, next, line) => {
+  expect(placesIn(await summaryAfter(`input = ${value}`, name, old, next))).toEqual([
+    `${name}:${line}  has the new value`,
+  ]);
+});
+
+it("counts all the places that it leaves out", async () => {
+  expect(await summaryAfter('input = file("ports.yaml")', "ports.yaml", /old/g, "new")).toContain("and 97 more places");
+});
+
+it("names only the file if the search exceeds its budget", async () => {
+  const summary = await summaryAfter('input = file("flags.yaml")', "flags.yaml", /false/g, "true");
+  expect(summary.match(/flags\.yaml\S* {2}.*/g)).toEqual(["flags.yaml  (may be the cause)"]);
 });

@@ -95,7 +95,9 @@ export async function bundle(entry: string | URL, options: BundleOptions = {}, .
   const foreign = fitsOne ? [] : built.foreign[checked].filter((each) => !settled.includes(each));
   const detail = `${foreign.join(", ")} cannot run on Linux with ${checked}. Install the packages for it, as with npm install --os=linux --cpu=${checked === "arm64" ? checked : "x64"}. If the function does not need the native code, pass { selfContained: ${JSON.stringify(foreign)} }.`;
   if (foreign.length > 0) atCall(() => collector().warn("Bundle has native code for another platform", detail));
-  return assetOf(path.join(directory, built.name), built.name);
+  const archive = assetOf(path.join(directory, built.name), built.name);
+  program.noteBundle(request.entry, [archive.name, archive.md5, archive.sha256, archive.base64sha256]);
+  return archive;
 }
 
 function textsOf(list: readonly (string | URL)[], option: string): readonly string[] {

@@ -102,6 +102,8 @@ export interface Collector {
   callingLines(): readonly CallingLine[];
   /** Report a path that was read for the program, so that a watch sees it change. */
   noteRead(file: string): void;
+  /** Record a bundle, so that a change of one of its digests is traced to the absolute path `entry`. */
+  noteBundle(entry: string, digests: readonly string[]): void;
   /** The addresses that components have declared, by the objects that they returned. */
   readonly componentResults: WeakMap<object, readonly string[]>;
   /** Do not end the program before `promise` has resolved. */

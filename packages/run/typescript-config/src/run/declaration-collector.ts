@@ -18,7 +18,15 @@ import { functionName } from "../guard/rule-table.js";
 import { callerIn, callingLines, isSameLine, passingLines } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
-import type { ComponentSource, Declaration, DeferredCall, Program, ProgramLine, ProgramWarning } from "./program.js";
+import type {
+  BundleOrigin,
+  ComponentSource,
+  Declaration,
+  DeferredCall,
+  Program,
+  ProgramLine,
+  ProgramWarning,
+} from "./program.js";
 import { hasRequirements, mergeRequirements } from "./provider-requirements.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
@@ -56,6 +64,7 @@ export class DeclarationCollector implements Collector {
   /** The addresses that components have written as text, and the path that each would have inside of its component. */
   readonly #addresses: { readonly place: ProgramLine; readonly address: string; readonly inner: string }[] = [];
   readonly #componentSources: ComponentSource[] = [];
+  readonly #bundles: BundleOrigin[] = [];
   readonly #relativeNames = new Map<string, string>();
   readonly #endChecks: { readonly place: ProgramLine; readonly findProblem: () => string | undefined }[] = [];
   /** The name of the template whose function is running for the second time, which must leave no trace. */
@@ -83,12 +92,14 @@ export class DeclarationCollector implements Collector {
     const checksBefore = this.#checks.complete.size;
     const lines = this.callingLines();
     const callers = passingLines(lines, shared.scopes.getStore()?.component).map((line) => this.#placeOf(line));
+    const bundles = this.#bundlesIn(body);
     const declaration = {
       path: blockPath,
       body,
       isRepeatable,
       checksBefore,
       ...(this.#fixedPlace ?? this.#placeOf(lines[0])),
+      ...(bundles.length > 0 && { bundles }),
       ...(callers.length > 0 && { callers }),
       ...(this.#knownVariables.length > 0 && { knownVariables: this.#knownVariables }),
     };
@@ -104,6 +115,16 @@ export class DeclarationCollector implements Collector {
       ...(shared.scopes.getStore()?.component?.lines ?? []),
     ];
     return all.filter((line, index) => all.findIndex((each) => isSameLine(each, line)) === index);
+  }
+
+  noteBundle(entry: string, digests: readonly string[]): void {
+    this.#bundles.push({ entry: path.relative(this.directory, entry).replaceAll(path.sep, "/"), digests });
+  }
+
+  #bundlesIn(body: Json): readonly BundleOrigin[] {
+    if (this.#bundles.length === 0) return [];
+    const text = JSON.stringify(body);
+    return this.#bundles.filter(({ digests }) => digests.some((digest) => text.includes(digest)));
   }
 
   noteRead(file: string): void {

@@ -39,19 +39,27 @@ export function programBody(declarations: readonly Declaration[], fileNamed: (fi
       range: file.rangeOnLine(from, to),
     }));
   };
-  const members = declarations.flatMap(({ path, body, file, line, callers = [], knownVariables = [] }) => {
-    const key = JSON.stringify([file, line, callers, knownVariables.length]);
-    const site =
-      sites.get(key) ??
-      callSite(fileNamed(file), line, { advice, knownVariables, callers: callers.map(rangeOfCall), literalsIn });
-    sites.set(key, site);
-    const { range } = site;
-    const block = path.reduceRight(
-      (value, name) => objectNode([{ name, nameRange: range, value }], range),
-      nodeOf(body, "", range, site),
-    );
-    return block.kind === "object" ? block.members : [];
-  });
+  const members = declarations.flatMap(
+    ({ path, body, file, line, callers = [], knownVariables = [], bundles = [] }) => {
+      const key = JSON.stringify([file, line, callers, knownVariables.length, bundles]);
+      const site =
+        sites.get(key) ??
+        callSite(fileNamed(file), line, {
+          advice,
+          knownVariables,
+          callers: callers.map(rangeOfCall),
+          literalsIn,
+          bundles: bundles.map((each) => ({ ...each, entry: fileNamed(each.entry).name })),
+        });
+      sites.set(key, site);
+      const { range } = site;
+      const block = path.reduceRight(
+        (value, name) => objectNode([{ name, nameRange: range, value }], range),
+        nodeOf(body, "", range, site),
+      );
+      return block.kind === "object" ? block.members : [];
+    },
+  );
   return jsonBody(objectNode(members, members[0]?.nameRange ?? nowhere));
 }
 

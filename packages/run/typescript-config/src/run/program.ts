@@ -25,6 +25,15 @@ export interface Declaration extends ProgramLine {
   readonly callers?: readonly ProgramLine[];
   /** The variables that the program had read with `known` before. */
   readonly knownVariables?: readonly string[];
+  /** The bundles of which `body` has a digest. */
+  readonly bundles?: readonly BundleOrigin[];
+}
+
+export interface BundleOrigin {
+  /** Relative to the module's directory, with forward slashes. */
+  readonly entry: string;
+  /** The archive's name and hashes. */
+  readonly digests: readonly string[];
 }
 
 export interface DeferredCall extends Computation, ProgramLine {

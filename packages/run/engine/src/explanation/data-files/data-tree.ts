@@ -1,35 +1,18 @@
 // One form for the content of a data file and for the value of an attribute, so that each can be found in the other.
-import { jsonDocument, yamlDocument } from "@landform/analysis/documents";
 import { asList, asMap, type Value } from "@landform/cty";
-import { memoize } from "@landform/diagnostics";
-import type { Expression } from "@landform/hcl";
-import { parseCsv } from "@landform/lang";
 import { leavesOf } from "@landform/plan";
 
 export interface DataTree {
   /** `lines` is a text that holds no data. */
   readonly kind: "scalar" | "map" | "list" | "set" | "lines";
   /** Of a scalar, and of a collection that a text encodes. */
-  readonly text?: string;
+  readonly text?: string | undefined;
   /** By key or index. */
   readonly parts: ReadonlyMap<string, DataTree>;
   /** In the file, from 1. */
   readonly line: number;
-}
-
-/** In characters. A longer text is compared by lines. */
-const longestParsed = 1_000_000;
-
-/** The data in a JSON or YAML text, or else its lines. */
-export function treeOfText(text: string): DataTree {
-  const bytes = new TextEncoder().encode(text.replace(/\r\n?/g, "\n"));
-  const document =
-    text.length > longestParsed ? undefined : (jsonDocument(bytes, "", false) ?? yamlDocument(bytes, ""));
-  const tree = document && treeOfExpression(document);
-  // Aliases of aliases can multiply a small text.
-  return tree && tree.kind !== "scalar" && sizeOf(tree).nodes <= 2 * text.length
-    ? { ...tree, text }
-    : treeOfLines(text);
+  /** It is written at a YAML anchor, and is here through an alias. */
+  readonly isAliased?: boolean;
 }
 
 export function treeOfLines(text: string): DataTree {
@@ -37,18 +20,10 @@ export function treeOfLines(text: string): DataTree {
   return { kind: "lines", text, line: 1, parts: byIndex(lines) };
 }
 
-export function treeOfCsv(text: string): DataTree {
-  const [header, ...records] = [...parseCsv(text)].filter((record) => record.kind === "csvRecord");
-  const rows = records.map(({ line, fields }): DataTree => {
-    const parts = new Map(fields.map((field, at) => [header?.fields[at] ?? "", scalar(field, line)]));
-    return { kind: "map", line, parts };
-  });
-  return { kind: "list", line: 1, parts: byIndex(rows) };
-}
-
 /** Null, unknown and marked parts are empty. */
-export function treeOfValue(value: Value | undefined, line = 0): DataTree {
-  if (value?.kind !== "known" || value.marks.size > 0) return { kind: "scalar", line, parts: new Map() };
+export function treeOfValue(value: Value | undefined): DataTree {
+  const line = 0;
+  if (value?.kind !== "known" || value.marks.size > 0) return scalar(undefined, line);
   const { kind } = value.type;
   if (kind === "map" || kind === "object")
     return { kind: "map", line, parts: new Map(Array.from(asMap(value), ([key, part]) => [key, treeOfValue(part)])) };
@@ -71,34 +46,22 @@ export function documentIn(text: string): string | undefined {
   return isDocument(decoded) && !decoded.includes("\ufffd") ? decoded : undefined;
 }
 
-const treeOfExpression = memoize((expression: Expression): DataTree => {
-  const { line } = expression.range.start;
-  switch (expression.kind) {
-    case "parentheses":
-      return treeOfExpression(expression.inner);
-    case "tuple":
-      return { kind: "list", line, parts: byIndex(expression.elements.map(treeOfExpression)) };
-    case "object": {
-      const entries = expression.items.flatMap(({ key, value }): readonly (readonly [string, DataTree])[] => {
-        const part = treeOfExpression(value);
-        if (key.literalName === "<<" && part.kind === "map") return [...part.parts];
-        return [[key.literalName ?? "", part.kind === "scalar" ? part : { ...part, line: key.range.start.line }]];
-      });
-      return { kind: "map", line, parts: new Map(entries) };
-    }
-    default:
-      return treeOfValue(expression.kind === "literal" ? expression.value : undefined, line);
-  }
-});
+const sizes = new WeakMap<DataTree["parts"], number>();
 
-const sizeOf = memoize(({ parts }: DataTree): { readonly nodes: number } => ({
-  nodes: [...parts.values()].reduce((sum, part) => sum + sizeOf(part).nodes, 1),
-}));
-
-function scalar(text: string, line: number): DataTree {
-  return { kind: "scalar", text, line, parts: new Map() };
+/** The number of nodes, with every alias expanded. */
+export function sizeOf({ parts }: DataTree): number {
+  if (parts.size === 0) return 1;
+  const size = sizes.get(parts) ?? [...parts.values()].reduce((sum, part) => sum + sizeOf(part), 1);
+  sizes.set(parts, size);
+  return size;
 }
 
-function byIndex(parts: readonly DataTree[]): DataTree["parts"] {
+const noParts: DataTree["parts"] = new Map();
+
+export function scalar(text: string | undefined, line: number): DataTree {
+  return { kind: "scalar", text, line, parts: noParts };
+}
+
+export function byIndex(parts: readonly DataTree[]): DataTree["parts"] {
   return new Map(parts.map((part, index) => [String(index), part]));
 }

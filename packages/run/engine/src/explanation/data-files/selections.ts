@@ -2,7 +2,8 @@ import type { DataPlace } from "@landform/plan";
 import { anyKey, existence, keyOf, type Selector } from "../../evaluate/selector.js";
 import type { FileUse } from "../use.js";
 import { childAt, childrenOf, type Entry } from "./data-entries.js";
-import { type DataTree, documentIn, treeOfCsv, treeOfText } from "./data-tree.js";
+import { documentIn } from "./data-tree.js";
+import { type TreeCache, treeOfCsv, treeOfText } from "./parse-tree.js";
 import { templateLineOf } from "./template-lines.js";
 
 /** A part of a data file that a trace has reached. */
@@ -18,9 +19,6 @@ export interface Finding extends DataPlace {
   readonly use: FileUse;
   readonly isCertain: boolean;
 }
-
-/** Parsed files by their text. */
-export type TreeCache = Map<string, DataTree>;
 
 export function selectionsOf(use: FileUse, cache: TreeCache): readonly Selection[] {
   const { read, decoder } = use;
