@@ -12,15 +12,16 @@ const plain = { enabled: false, ...Object.fromEntries(styles.map((name) => [name
 const repository = fileURLToPath(new URL("../..", import.meta.url));
 
 /**
- * The result runs one command line at a time, with the provider that `defineWith` makes from the provider SDK.
+ * The result runs one command line at a time, with the provider or providers that `defineWith` makes from the provider SDK.
  * LANDFORM names the `bin/landform` of another build, and LANDFORM_DEV=1 runs the source.
  */
 export async function loadLandform(defineWith) {
   const { LANDFORM, LANDFORM_DEV } = process.env;
   const installation = LANDFORM ? path.resolve(realpathSync(LANDFORM), "../..") : repository;
   const { main, sdk } = LANDFORM_DEV && !LANDFORM ? await loadSource() : await loadBuild(installation);
-  const { name, version, open } = defineWith(sdk);
-  const providers = [{ type: name, version, create: async () => open() }];
+  const providers = [defineWith(sdk)]
+    .flat()
+    .map(({ name, version, open }) => ({ type: name, version, create: async () => open() }));
 
   return async (args, directory, env) => {
     const result = { stdout: "", stderr: "" };

@@ -1,12 +1,17 @@
 // Writes a graph of `graph.mjs` as HCL.
-import { addressOf, nodeOf } from "./graph.mjs";
+import { nodeOf, typeOf } from "./graph.mjs";
 
 /** The text of each file, by its path. */
 export function codeOf(graph) {
   const writer = new Writer(graph);
   for (const node of graph.nodes) writer.addResource(node);
-  for (const node of graph.forgotten)
-    writer.add("", block("removed", [`from = ${addressOf(node)}`, block("lifecycle", ["destroy = false"])]));
+  if (graph.inner) {
+    const value = writer.expressionOf(
+      { kind: "attribute", node: graph.inner.node, attribute: "address" },
+      { module: "" },
+    );
+    writer.add("", block('provider "inner"', [`${graph.inner.setting} = ${value}`]));
+  }
   return writer.finish();
 }
 
@@ -16,7 +21,9 @@ function block(header, lines) {
 }
 
 const interpolate = (expression) => `\${${expression}}`;
-const instanceOf = (node) => `cloud_object.${node.id}${node.count ? "[0]" : ""}`;
+const blockOf = (node) => `${typeOf(node)}.${node.label}`;
+const instancesOf = (node) => (node.keysFrom ? `values(${blockOf(node)})` : blockOf(node));
+const instanceOf = (node) => `${instancesOf(node)}${node.list || node.keysFrom ? "[0]" : ""}`;
 
 class Writer {
   constructor(graph) {
@@ -31,10 +38,10 @@ class Writer {
   }
 
   addResource(node) {
-    const index = node.count ? `[${interpolate("count.index")}]` : "";
+    const { repetition, key, item } = this.repetitionOf(node);
     const values = Object.entries(node.values).map(([name, value]) => {
       const expression = this.expressionOf(value, node, name);
-      return name === "name" ? `name = "${node.id}${index}-${interpolate(expression)}"` : `${name} = ${expression}`;
+      return name === "name" ? `name = "${interpolate(expression)}-${node.stem}${item}"` : `${name} = ${expression}`;
     });
     const lifecycle = [
       node.createsFirst && "create_before_destroy = true",
@@ -42,29 +49,55 @@ class Writer {
       node.trigger && `replace_triggered_by = [${this.triggerOf(node.trigger)}]`,
     ];
     const lines = [
-      node.count && `count = ${node.count}`,
-      `owner = "${addressOf(node)}${index}"`,
+      repetition,
+      `owner = "${node.id}${key}"`,
       ...values,
+      node.hasSecret && `secret = ${this.passwordIn(node.module)}\nsecret_version = ${this.graph.rotation}`,
       this.dependsOn(node.dependsOn, node.module),
       lifecycle.some(Boolean) && block("lifecycle", lifecycle),
       node.hasProvisioner && block('provisioner "local-exec"', ['command = "exit 0"']),
     ];
-    this.add(node.module, block(`resource "cloud_object" "${node.id}"`, lines));
+    this.add(node.module, block(`resource "${typeOf(node)}" "${node.label}"`, lines));
+    if (node.movedFrom)
+      this.add(node.module, block("moved", [`from = ${typeOf(node)}.${node.movedFrom}`, `to = ${blockOf(node)}`]));
     // The outputs are dependents too. An ignored argument and the edition are where a kept object differs from a new one.
-    for (const attribute of node.ignored ? [node.ignored] : node.count ? ["id", "edition"] : []) {
+    for (const attribute of node.ignored ? [node.ignored] : node.list ? ["id", "edition"] : []) {
       const value = this.expressionOf({ kind: "attribute", node: node.id, attribute }, { module: "" });
       this.add("", block(`output "${node.id}_${attribute}"`, [`value = ${value}`]));
     }
   }
 
+  /** The `count` or `for_each`, and what an instance adds to its owner and to its name. */
+  repetitionOf({ list, keysFrom, module }) {
+    if (list) {
+      const item = `-${interpolate(`${JSON.stringify(list)}[count.index]`)}`;
+      return { repetition: `count = ${list.length}`, key: `[${interpolate("count.index")}]`, item };
+    }
+    if (!keysFrom) return { key: "", item: "" };
+    const source = nodeOf(this.graph, keysFrom);
+    const addresses = this.pass(`${source.id}_addresses`, `${instancesOf(source)}[*].address`, source.module, module);
+    // Without its serial number, an address is the same for a kept and for a replaced source.
+    const repetition = `for_each = toset([for each in ${addresses} : replace(each, "/address|#.*|[^a-z0-9]/", "")])`;
+    return { repetition, key: `[${interpolate("each.key")}]`, item: `-${interpolate("each.key")}` };
+  }
+
+  passwordIn(module) {
+    this.add("", 'ephemeral "cloud_password" "shared" {}');
+    if (module === "") return "ephemeral.cloud_password.shared.result";
+    this.add(module, 'variable "password" { ephemeral = true }');
+    this.inputs.get(module).add(`password = ${this.passwordIn("")}`);
+    return "var.password";
+  }
+
   triggerOf({ node, attribute }) {
-    return attribute ? `${instanceOf(nodeOf(this.graph, node))}.${attribute}` : `cloud_object.${node}`;
+    const target = nodeOf(this.graph, node);
+    return attribute ? `${instanceOf(target)}.${attribute}` : blockOf(target);
   }
 
   dependsOn(id, module) {
     if (id === undefined) return undefined;
     const target = nodeOf(this.graph, id);
-    return `depends_on = [${target.module === module ? `cloud_object.${id}` : `module.${target.module}`}]`;
+    return `depends_on = [${target.module === module ? blockOf(target) : `module.${target.module}`}]`;
   }
 
   expressionOf(value, user, argument) {

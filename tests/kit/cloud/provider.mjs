@@ -1,49 +1,103 @@
-/** The arguments of `cloud_object`, without `owner`. */
+import { kinds } from "./cloud.mjs";
+
+/** The stored arguments of an object, without `owner`. */
 export const argumentNames = ["name", "zone", "region", "site", "parent", "attached_to", "uses", "note", "label"];
 
-/** The provider `hashicorp/cloud` for a `Cloud`. The first parameter is the provider SDK of the build under test. */
-export function cloudProvider(sdk, cloud) {
-  const dataSources = [defineSetting(sdk, cloud), defineLookup(sdk, cloud)];
-  return sdk.defineProvider({ name: "cloud", version: "1.0.0", resources: [defineObject(sdk, cloud)], dataSources });
+/**
+ * The providers `hashicorp/cloud` and `hashicorp/inner` for a `Cloud`. The second takes its settings from an object of the
+ * first, as that of a database server does. `sdk` is the provider SDK of the build under test.
+ */
+export function cloudProviders(sdk, cloud) {
+  const { attr, defineProvider, isUnknown } = sdk;
+  const objectsOf = (provider) => Object.keys(kinds).map((kind) => defineObject(sdk, cloud, provider, kind));
+  return [
+    defineProvider({
+      name: "cloud",
+      version: "1.0.0",
+      resources: [...objectsOf("cloud"), defineSuffix(sdk, cloud)],
+      dataSources: [defineSetting(sdk, cloud), defineLookup(sdk, cloud)],
+      ephemeralResources: [definePassword(sdk, cloud)],
+    }),
+    defineProvider({
+      name: "inner",
+      version: "1.0.0",
+      schema: { host: attr.string({ optional: true }), timeout: attr.string({ optional: true }) },
+      // With an unknown host, the provider looks in a default place, where there is nothing.
+      configure: ({ config }) => ({ findsNothing: isUnknown(config.host) }),
+      resources: objectsOf("inner"),
+    }),
+  ];
 }
 
-function defineObject({ attr, defineResource, isUnknown }, cloud) {
+function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind) {
+  const { isRenamedInPlace } = kinds[kind];
   const forcing = () => attr.string({ optional: true, onChange: "replace" });
   const stable = () => attr.string({ computed: true, useStateForUnknown: true });
+  const naming = { optional: true, computed: true, useStateForUnknown: true };
+  const schema = {
+    /** The node and the key of the resource instance, by which a script recognizes the calls. */
+    owner: attr.string({ required: true }),
+    name: attr.string(isRenamedInPlace ? naming : { ...naming, onChange: "replace" }),
+    zone: forcing(),
+    region: forcing(),
+    site: forcing(),
+    /** The name or the link of the object with which this one is deleted. */
+    parent: forcing(),
+    /** This and `uses` are IDs of objects, which cannot be deleted meanwhile. */
+    attached_to: forcing(),
+    uses: attr.string({ optional: true }),
+    note: attr.string({ optional: true }),
+    label: attr.string({ optional: true }),
+    /** An update sends the secret only if its version changes. */
+    secret: attr.string({ optional: true, writeOnly: true }),
+    secret_version: attr.string({ optional: true }),
+    id: stable(),
+    /** The link follows the name. */
+    link: isRenamedInPlace ? attr.string({ computed: true }) : stable(),
+    /** The plan of a creation knows the edition, and an existing object keeps its own. */
+    edition: stable(),
+    /** The last two are unknown in the plan of an update, which changes no address, and the digest with the note. */
+    address: attr.string({ computed: true }),
+    digest: attr.string({ computed: true }),
+  };
+  const stateOf = (object) =>
+    object && { ...Object.fromEntries(Object.keys(schema).map((name) => [name, object[name]])), secret: null };
   const answer = (operation, { owner, id }, perform) =>
-    cloud.answer({ operation, owner, id: isUnknown(id) ? undefined : id }, perform);
+    cloud.answer({ operation, owner, id: isUnknown(id) ? undefined : id }, perform).then(stateOf);
   return defineResource({
-    type: "cloud_object",
+    type: `${provider}_${kind}`,
+    schema,
+    plan: ({ prior, planned }) => (prior === null ? { ...planned, edition: cloud.data.edition } : planned),
+    create: ({ config }) => answer("create", { owner: config.owner }, () => cloud.create(kind, config)),
+    read: ({ prior, client }) =>
+      answer("read", prior, () => (client?.findsNothing ? undefined : cloud.read(kind, prior))),
+    update: ({ prior, planned, config }) =>
+      answer("update", prior, () => cloud.update(kind, prior, { ...planned, secret: config.secret })),
+    delete: ({ prior }) => answer("delete", prior, () => cloud.delete(kind, prior)),
+  });
+}
+
+/** Like `random_id`, it exists only in the state. */
+function defineSuffix({ attr, defineResource }, cloud) {
+  return defineResource({
+    type: "cloud_suffix",
     schema: {
-      /** The address of the resource instance, by which a script recognizes the calls. */
       owner: attr.string({ required: true }),
-      name: attr.string({ optional: true, computed: true, useStateForUnknown: true, onChange: "replace" }),
-      zone: forcing(),
-      region: forcing(),
-      site: forcing(),
-      /** The name or the link of the object with which this one is deleted. */
-      parent: forcing(),
-      /** This and `uses` are IDs of objects, which cannot be deleted meanwhile. */
-      attached_to: forcing(),
-      uses: attr.string({ optional: true }),
-      note: attr.string({ optional: true }),
-      label: attr.string({ optional: true }),
-      id: stable(),
-      /** A replacement under the same name has the same link. */
-      link: stable(),
-      /** The plan of a creation knows the edition, and an existing object keeps its own. */
-      edition: stable(),
-      /** The last three are unknown in the plan of an update. It changes no address, every revision, and the digest with the note. */
-      address: attr.string({ computed: true }),
-      revision: attr.string({ computed: true }),
-      digest: attr.string({ computed: true }),
+      keepers: attr.string({ optional: true, onChange: "replace" }),
+      id: attr.string({ computed: true, useStateForUnknown: true }),
     },
-    plan: ({ prior, planned }) =>
-      answer("plan", planned, () => (prior === null ? { ...planned, edition: cloud.data.edition } : planned)),
-    create: ({ config }) => answer("create", { owner: config.owner }, () => cloud.create(config)),
-    read: ({ prior }) => answer("read", prior, () => cloud.data.objects[prior.id]),
-    update: ({ prior, planned }) => answer("update", prior, () => cloud.update(prior.id, planned)),
-    delete: ({ prior }) => answer("delete", prior, () => cloud.delete(prior.id)),
+    create: ({ config }) => ({ ...config, id: cloud.draw(config.owner) }),
+    read: ({ prior }) => prior,
+    update: ({ planned }) => planned,
+    delete: () => {},
+  });
+}
+
+function definePassword({ attr, defineEphemeral }, cloud) {
+  return defineEphemeral({
+    type: "cloud_password",
+    schema: { result: attr.string({ computed: true }) },
+    open: () => ({ result: cloud.draw("password") }),
   });
 }
 
@@ -57,7 +111,7 @@ function defineSetting({ attr, defineDataSource }, cloud) {
 }
 
 function defineLookup({ attr, defineDataSource }, cloud) {
-  const found = ["id", "link", "edition", "address", "revision", "digest"];
+  const found = ["id", "link", "edition", "address", "digest"];
   return defineDataSource({
     type: "cloud_lookup",
     schema: {

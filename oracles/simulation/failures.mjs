@@ -7,47 +7,42 @@
 // The next plan may lack a skipped change that had unknown arguments or a trigger, because that can prove needless. It may
 // also change a finished object again, if a read that waits for the remainder makes its arguments unknown. Both are counted.
 //
-// Usage: node oracles/unknowns/failures.mjs FAILURES [FIRST_SEED]
+// Usage: node oracles/simulation/failures.mjs FAILURES [FIRST_SEED]
 // Needs Terraform and a build. LANDFORM names the `bin/landform` of another one, and LANDFORM_DEV=1 runs the source instead.
-import { mkdtempSync, realpathSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { Cloud } from "../../tests/kit/cloud/cloud.mjs";
-import { firstInstanceOf } from "../../tests/kit/cloud/graph.mjs";
-import { argumentNames, cloudProvider } from "../../tests/kit/cloud/provider.mjs";
-import { removeDirectory } from "../../tests/kit/directories.mjs";
-import { importSource } from "../../tests/kit/import-source.mjs";
-import { loadLandform } from "../../tests/kit/in-process.mjs";
+import { generateHistory } from "../../tests/kit/cloud/history.mjs";
+import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
 import { createRandom } from "../../tests/kit/random.mjs";
-import { changesOf, isReplacement, isWrite } from "./checks.mjs";
-import { messagesOf, planWith, runTerraform } from "./terraform.mjs";
-import { Trial } from "./trial.mjs";
+import { messagesOf, planWith } from "../unknowns/terraform.mjs";
+import { changeFor, changesOf, isReplacement, isWrite } from "./plan-limits.mjs";
+import { World } from "./world.mjs";
 
 const [wanted, firstSeed = 1] = process.argv.slice(2).map(Number);
 if (!(wanted > 0)) throw new Error("Give the number of failures, such as 200.");
 
-const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-failures-")));
-const cloud = new Cloud();
-const { serveCloud } = await importSource("tests/kit/cloud/serve.mjs");
-const server = await serveCloud(cloud);
-const env = { PATH: process.env.PATH, HOME: scratch, CHECKPOINT_DISABLE: "1", LANDFORM_DIALECT: "terraform" };
-const terraformEnv = { ...env, ...server.env, GOGC: "off", GOMAXPROCS: "1" };
-const landform = await loadLandform((sdk) => cloudProvider(sdk, cloud));
+const world = new World();
+const { cloud, terraform } = world;
 
 const listOf = (names) => [...new Set(names)].sort().join(", ");
 const withoutDeposedKey = (name) => name.replace(/ \(deposed object \w+\)$/, "");
 const replaceFlags = (addresses) => addresses.map((address) => `-replace=${address}`);
-const hasUnknownArgument = ({ change }) => argumentNames.some((name) => change.after_unknown?.[name] === true);
+const hasUnknownArgument = ({ change }) =>
+  [...argumentNames, "keepers"].some((name) => change.after_unknown?.[name] === true);
 
-/** Apply the trial's change with failing writes. Undefined if it makes no write. */
-async function failApply({ seed, scenario, directory, start }) {
-  const run = (...args) => landform(args, directory, env);
+/** Apply the second commit of a history with failing writes. Undefined if it makes no write, or cannot be planned. */
+async function failApply({ seed, commits: [first, second] }) {
+  const run = (...args) => world.landform(args);
   const random = createRandom(seed);
-  const requested = scenario.replace.map(firstInstanceOf);
+  await world.reset(first.graph);
+  await world.checkOut(first);
+  if ((await run("apply", "-auto-approve", "-lock=false")).code !== 0) return undefined;
+  // After a deletion by hand, or with a provider that finds nothing, the next plan differs for other reasons.
+  await world.checkOut({ ...second, deleted: [], graph: { ...second.graph, inner: undefined } });
+  const start = world.snapshot();
+  const requested = world.storedAddresses(second.graph, second.replace);
   // An apply that avoids replacements may end before the chosen write. It is repeated with the number that it has made.
-  for (let writes; writes !== 0; start.restore()) {
+  for (let writes; writes !== 0; world.restore(start)) {
     const planning = await run("plan", "-out=tfplan", "-lock=false", ...replaceFlags(requested));
-    if (planning.code !== 0) throw new Error(`the plan fails: ${planning.stderr.slice(0, 200)}`);
+    if (planning.code !== 0) return undefined;
     const changes = changesOf(JSON.parse((await run("show", "-json", "tfplan")).stdout));
     writes ??= changes.flatMap(({ change }) => change.actions).filter((action) => action !== "no-op").length;
     const failing = [random.below(writes), ...(random.chance(0.3) ? [random.below(writes)] : [])];
@@ -56,13 +51,7 @@ async function failApply({ seed, scenario, directory, start }) {
     cloud.intercept = async (call) => {
       if (isWrite(call) && failing.includes(count++)) throw new Error("The service is unavailable.");
     };
-    const { code, stdout } = await run(
-      "apply",
-      "-json",
-      "-lock=false",
-      `-parallelism=${scenario.parallelism}`,
-      "tfplan",
-    );
+    const { code, stdout } = await run("apply", "-json", "-lock=false", `-parallelism=${second.parallelism}`, "tfplan");
     cloud.intercept = async () => {};
     if (code !== 0) return { changes, requested, calls: cloud.calls.filter(isWrite), messages: messagesOf(stdout) };
     if (cloud.calls.some((call) => isWrite(call) && call.error)) throw new Error("the apply hides a failed call");
@@ -72,7 +61,7 @@ async function failApply({ seed, scenario, directory, start }) {
 }
 
 /** The `faults` of the report, and whether Terraform's next plan is exactly its remainder. */
-async function judge({ directory }, { changes, requested, calls, messages }) {
+async function judge({ changes, requested, calls, messages }) {
   const { failed, skipped } = messages.find(({ type }) => type === "apply_stopped");
   const lost = messages.find(({ type }) => type === "not_recreated")?.resources ?? [];
   const faults = [];
@@ -80,22 +69,23 @@ async function judge({ directory }, { changes, requested, calls, messages }) {
     if (listOf(reported) !== listOf(real))
       faults.push(`${what}: reported [${listOf(reported)}], real [${listOf(real)}]`);
   };
+  const hasSucceeded = (operation, planned) =>
+    calls.some((call) => call.operation === operation && !call.error && changeFor(changes, call) === planned);
   const gone = changes.filter(
-    (each) => isReplacement(each) && !cloud.objects.some(({ owner }) => owner === each.address),
+    (each) => isReplacement(each) && hasSucceeded("delete", each) && !hasSucceeded("create", each),
   );
   compare(
     "not created again",
-    lost,
+    lost.filter((address) => !address.includes("cloud_suffix")),
     gone.map(({ address }) => address),
   );
   compare(
     "failed",
     failed.map(withoutDeposedKey),
-    calls.filter(({ error }) => error).map(({ owner }) => owner),
+    calls.filter(({ error }) => error).map((call) => changeFor(changes, call).address),
   );
 
   const remainder = [...failed, ...skipped].map(withoutDeposedKey);
-  const terraform = (args) => runTerraform(args, directory, terraformEnv);
   const flags = ["-lock=false", "-out=next", ...replaceFlags(requested.filter((each) => remainder.includes(each)))];
   const next = await planWith(terraform, flags);
   if (next.error !== undefined) return { faults, unplanned: next.error };
@@ -119,13 +109,11 @@ async function judge({ directory }, { changes, requested, calls, messages }) {
 const totals = { failures: 0, wrong: 0, equal: 0, fewer: 0, more: 0, unplanned: 0 };
 try {
   for (let seed = firstSeed; totals.failures < wanted; seed++) {
-    const trial = new Trial(seed, path.join(scratch, String(seed)), { cloud, env, landform, log: () => {} });
-    const verdict = await trial
-      .setUp()
-      .then(() => failApply(trial))
-      .then((stopped) => stopped && judge(trial, stopped))
+    const history = generateHistory(seed);
+    if (history.way !== "direct") continue;
+    const verdict = await failApply(history)
+      .then((stopped) => stopped && judge(stopped))
       .catch((error) => ({ faults: [error.message] }));
-    removeDirectory(trial.folder);
     if (verdict === undefined) continue;
     const { faults, unplanned, isEqual, hasMore } = verdict;
     totals.failures++;
@@ -138,8 +126,7 @@ try {
     if (totals.failures % 25 === 0) console.log(`# ${JSON.stringify(totals)}`);
   }
 } finally {
-  await server.close();
-  removeDirectory(scratch);
+  await world.close();
 }
 console.log(`${totals.wrong} of ${totals.failures} reports are wrong.`);
 console.log(

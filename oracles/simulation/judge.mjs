@@ -1,0 +1,83 @@
+// Judges an apply by what is in the cloud. An empty next plan would show neither a lost trigger nor two different passwords.
+//
+// An outcome is `{ error, excess, objects, stored }`: the first error of the last command, what went beyond the plan, the cloud's
+// objects, and the state's resource instances. `before` has the cloud's objects at the start.
+import { nodeOf } from "../../tests/kit/cloud/graph.mjs";
+import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
+
+export const nodeIdOf = ({ owner }) => owner.split("[")[0];
+
+/** Why an apply has not ended well, as sentences: it has failed, or the state and the cloud differ. */
+export function flawsOf({ error, objects, stored }) {
+  if (error !== undefined) return [`it fails: ${error}`];
+  const managed = stored.filter((each) => "name" in each);
+  const isIn = (list, one) =>
+    list.some((other) => ["id", "owner", ...argumentNames].every((name) => one[name] === other[name]));
+  return [
+    ...managed.filter((each) => !isIn(objects, each)).map(({ owner }) => `the cloud lacks ${owner}`),
+    ...objects.filter((each) => !isIn(managed, each)).map(({ owner }) => `the state lacks ${owner}`),
+  ];
+}
+
+/** How `ours` is worse than `control`, as sentences. Nothing is worse than a control that has not ended well. */
+export function findWorse(ours, control, { graph, before, wasInterrupted }) {
+  if (flawsOf(control).length > 0) return [];
+  const flaws = flawsOf(ours);
+  if (flaws.length > 0) return flaws;
+  const onlyIn = (one, other, list) => list(one).filter((each) => !list(other).includes(each));
+  const described = (outcome) => describeObjects(outcome, graph);
+  // No tool carries a trigger or an ephemeral value from a failed command to the next.
+  const hidden = ({ objects }) =>
+    wasInterrupted ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects)];
+  // A control that loses a trigger between its stages keeps objects that the code wants replaced.
+  const owesReplacements = lostTriggers(control.objects, before, graph).length > 0;
+  const kept = (outcome) => (owesReplacements ? [] : keptData(outcome, before));
+  return [
+    ...onlyIn(control, ours, described).map((text) => `only the control has ${text}`),
+    ...onlyIn(ours, control, described).map((text) => `the control lacks ${text}`),
+    ...onlyIn(control, ours, kept).map((serial) => `data is lost in ${serial}`),
+    ...onlyIn(ours, control, hidden),
+  ];
+}
+
+export function isBetter(ours, control, { before }) {
+  if (flawsOf(ours).length > 0) return false;
+  return flawsOf(control).length > 0 || keptData(ours, before).length > keptData(control, before).length;
+}
+
+function keptData({ objects }, before) {
+  return before.map(({ serial }) => serial).filter((serial) => objects.some((each) => each.serial === serial));
+}
+
+/** A kept object has another serial number than a new one, so only a number that names no present object is shown. */
+function describeObjects({ objects, stored }, graph) {
+  const present = new Set([...objects.map(({ serial }) => serial), ...stored.map(({ id }) => id)]);
+  return objects.map((object) => {
+    const names = argumentNames.filter(
+      (name) => object[name] !== null && name !== nodeOf(graph, nodeIdOf(object))?.ignored,
+    );
+    const text = `${object.owner} with ${names.map((name) => `${name}=${object[name]}`).join(" ")}`;
+    return text.replace(/([\w[\]]+)#\d+/g, (serial, owner) => (present.has(serial) ? owner.split("[")[0] : "outdated"));
+  });
+}
+
+/** The old objects whose `replace_triggered_by` names something that has really changed. */
+function lostTriggers(objects, before, graph) {
+  const hasFired = ({ node, attribute }) => {
+    const [old, now] = [before, objects].map((list) => list.find(({ owner }) => [node, `${node}[0]`].includes(owner)));
+    return old && now && (attribute ? [attribute] : ["id", ...argumentNames]).some((name) => old[name] !== now[name]);
+  };
+  return objects
+    .filter(({ serial }) => before.some((old) => old.serial === serial))
+    .filter((object) => hasFired(nodeOf(graph, nodeIdOf(object))?.trigger ?? {}))
+    .map(({ owner }) => `a trigger is lost for ${owner}`);
+}
+
+function splitSecrets(objects) {
+  const users = objects.filter(({ secret }) => secret);
+  return users.flatMap((one) =>
+    users
+      .filter((other) => one.owner < other.owner && one.secret !== other.secret)
+      .map((other) => `the passwords differ in ${one.owner} and ${other.owner}`),
+  );
+}
