@@ -15,6 +15,8 @@ export type VariableSource =
       readonly kind: "file";
       readonly filename: string;
       readonly line: number;
+      /** A later variable file could have overridden it. */
+      readonly isFallback?: boolean;
       /** The lines of the parts of a value that spans several, by their keys as JSON: `["web","size"]`. */
       readonly parts?: Readonly<Record<string, number>>;
     };

@@ -4,6 +4,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { dialects } from "@landform/dialect";
 import { openProject } from "@landform/project";
+import { memoryBackend, open } from "landform";
 import { expect, it, onTestFinished } from "vitest";
 import { declarationsOf } from "./declarations.js";
 
@@ -64,4 +65,19 @@ it("reports the files of assets and bundles to a watch, also for a cached archiv
     await openProject({ dialect: dialects.tofu, directory, onProgramRead: (file) => read.push(path.basename(file)) });
     expect(read, run).toEqual(expect.arrayContaining(["www", "a.html", "a.ts", "b.ts"]));
   }
+});
+
+it("names the entry of a changed bundle as the cause, and no other entry", async () => {
+  const program = `for (const name of ["a", "c"]) {
+      const code = await bundle("../src/" + name + ".ts");
+      resource("terraform_data", name, { input: { file: code.path, hash: code.base64sha256 } });
+      resource("terraform_data", name + "_layer", { triggers_replace: code.md5 });
+    }`;
+  const files = { "src/a.ts": 'export * from "./b.js";', "src/b.ts": "export const b = 1;", "src/c.ts": "export {};" };
+  const options = { directory: rootWith(program, files), backend: memoryBackend() };
+  await (await open(options)).apply();
+  writeFileSync(path.join(options.directory, "../src/b.ts"), "export const b = 2;");
+  const summary = await (await (await open(options)).plan()).summaryText();
+  const cause = "../src/a.ts  is the entry of the changed bundle";
+  expect(summary.match(/\S+ {2}\S.*/g)).toEqual([cause, cause]);
 });

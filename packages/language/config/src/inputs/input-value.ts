@@ -10,6 +10,8 @@ export interface InputValue {
   readonly range?: SourceRange;
   /** Of a value from a variable file. */
   readonly expression?: Expression;
+  /** A later variable file could have overridden it. */
+  readonly isFallback?: boolean;
 }
 
 /** `call`: an argument of the `module` block. */
@@ -18,4 +20,9 @@ export type InputSource = "environment" | "file" | "command-line" | "prompt" | "
 /** A value as it was given, before it is known how the variable wants it read. */
 export type RawInput =
   | { readonly kind: "text"; readonly text: string; readonly source: "environment" | "command-line" | "prompt" }
-  | { readonly kind: "expression"; readonly expression: Expression; readonly source: "file" };
+  | {
+      readonly kind: "expression";
+      readonly expression: Expression;
+      readonly source: "file";
+      readonly isFallback?: boolean;
+    };

@@ -61,7 +61,13 @@ export function parseInput(raw: RawInput, variable: VariableConfig, diags: Diagn
   if (problems.hasErrors) return undefined;
   return raw.kind === "text"
     ? { value, source: raw.source }
-    : { value, source: raw.source, range: raw.expression.range, expression: raw.expression };
+    : {
+        value,
+        source: raw.source,
+        range: raw.expression.range,
+        expression: raw.expression,
+        ...(raw.isFallback && { isFallback: true }),
+      };
 }
 
 function readInput(raw: RawInput, variable: VariableConfig, diags: DiagnosticList): Value {

@@ -11,7 +11,7 @@ export function variableSources(
   environmentPlaces?: ReadonlyMap<string, VariablePlace>,
 ): ReadonlyMap<string, VariableSource> {
   const sources = new Map<string, VariableSource>();
-  for (const [name, { source, expression }] of given) {
+  for (const [name, { source, expression, isFallback }] of given) {
     const place = environmentPlaces?.get(name);
     if (source === "environment") sources.set(name, { kind: source, ...(place && { place }) });
     if (source === "command-line") sources.set(name, { kind: source });
@@ -25,6 +25,7 @@ export function variableSources(
       kind: "file",
       filename,
       line: start.line,
+      ...(isFallback && { isFallback }),
       ...(parts.length > 0 && { parts: Object.fromEntries(parts) }),
     });
   }

@@ -63,9 +63,10 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
   const { change, schema, changes } = explaining;
   const attribute = schema && attributeAtPath(schema, path);
   const isReadOnly = attribute?.computed === true && attribute.optional !== true;
-  const argument = isReadOnly ? undefined : traceArgument(path, comparing(path, explaining));
   const outside =
     changes.outsideOf(change)?.leaves.filter((leaf) => leaf.fate !== "kept" && overlap(path, leaf.path)) ?? [];
+  const undoesOutside = outside.some(({ fate }) => fate === "undone");
+  const argument = isReadOnly ? undefined : traceArgument(path, comparing(path, explaining, undoesOutside));
   const cause: AttributeCause = {
     kind: "attribute",
     path,
@@ -76,7 +77,7 @@ function differenceAt(path: Path, explaining: Explaining): Difference {
     forcesReplacement: change.requiredReplace.some((other) => overlap(path, other)),
     isUnknown: isUnknownAt(change.change.after, path),
     changedOutside: outside.length > 0,
-    undoesOutside: outside.some(({ fate }) => fate === "undone"),
+    undoesOutside,
     ...(argument && { written: argument.written }),
   };
   const isSet = argument?.isNull === false;
@@ -98,9 +99,9 @@ function isRefiledByRead(path: Path, { change, changes }: Explaining): boolean {
   return paths.length > 0 && paths.every((each) => isRefiled(each, values));
 }
 
-function comparing(path: Path, explaining: Explaining): Explaining {
+function comparing(path: Path, explaining: Explaining, isRestored = false): Explaining {
   const { before, after } = explaining.change.change;
-  return { ...explaining, compared: { before: valueAt(before, path), after: valueAt(after, path) } };
+  return { ...explaining, compared: { before: valueAt(before, path), after: valueAt(after, path), isRestored } };
 }
 
 /** A provider can report an argument as forcing a replacement although it is not set, and is only computed anew by one. */

@@ -246,7 +246,12 @@ function settingOf(
   const isRoot = place.module.length === 0;
   if (isRoot && (plan.variables.has(name) || plan.ephemeralVariables.includes(name))) {
     const source = plan.variableSources?.get(name);
-    return { role: "input", ...(source && { setBy: sourceOfPart(source, selector) }) };
+    const isFallback = source?.kind === "file" && source.isFallback === true && replacesValue(compared);
+    return {
+      role: "input",
+      ...(isFallback && { isFallback }),
+      ...(source && { setBy: sourceOfPart(source, selector) }),
+    };
   }
   const isNew = showsAsNew(values.named("var", name, place), selector, compared);
   const role = isNew ? "input" : isRoot ? "default" : "moduleDefault";

@@ -10,6 +10,8 @@ import { documentIn } from "./data-files/data-tree.js";
 export interface Compared {
   readonly before: Value | undefined;
   readonly after: Value | undefined;
+  /** The difference undoes an outside change, so the configuration gives what it gave before. */
+  readonly isRestored?: boolean;
 }
 
 /** Whether the selected part of `value` is null or absent, although the value being explained is not. */
@@ -42,9 +44,9 @@ export function hasNewValue(value: Value, selector: Selector, compared: Compared
   return textsOf(part).some((text) => hasWord(after, text) && !hasWord(before, text));
 }
 
-/** Whether one value replaces another. Only then can a deleted override have uncovered a fallback. */
+/** Whether the configuration replaces one value with another. Only then can a deleted override have uncovered a fallback. */
 export function replacesValue(compared: Compared | undefined): boolean {
-  return !isMissing(compared?.before) && !isMissing(compared?.after);
+  return !compared?.isRestored && !isMissing(compared?.before) && !isMissing(compared?.after);
 }
 
 /** Whether an entry is removed, and the selected part of `value` lacks it too. */

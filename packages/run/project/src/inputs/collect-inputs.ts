@@ -69,7 +69,13 @@ function addFile(
 ): void {
   const content = collect.unsaved?.get(path.resolve(file.path)) ?? file.content ?? readVariablesFile(file.path, diags);
   if (content === undefined) return;
+  // The library passes its caller's values as a file with a name in angle brackets.
+  if (!file.path.startsWith("<")) markAsFallbacks(given);
   for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) given.set(name, input);
+}
+
+function markAsFallbacks(given: Map<string, RawInput>): void {
+  for (const [name, input] of given) if (input.source === "file") given.set(name, { ...input, isFallback: true });
 }
 
 function readVariablesFile(file: string, diags: DiagnosticSink): Uint8Array | undefined {

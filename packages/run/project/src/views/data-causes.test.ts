@@ -18,11 +18,12 @@ const files = {
   "anchors.yaml": "base: &base\n  size: small\ndb:\n  <<: *base\n  size: large\n",
   "ports.yaml": Array.from({ length: 100 }, (_, at) => `p${at}: old${at}\n`).join(""),
   "flags.yaml": Array.from({ length: 2500 }, (_, at) => `f${at}: ${at % 2 === 0}\n`).join(""),
-  "prod.auto.tfvars": 'tier = "large"\noverrides = { size = "large" }\n',
   "teams/dev.csv": "name\nann\n",
   "teams/ops.csv": "name\nbob\n",
   "terraform.tfvars": 'size = "small"\na = "one"\nb = "two"\nc = "three"\nkey = "rsa"',
 };
+
+const overrides = 'tier = "large"\noverrides = { size = "large" }\na = "six"\n';
 
 const common = `
 variable "folder" { default = "nets" }
@@ -45,6 +46,7 @@ locals {
 /** The summary after `old` has become `next` in one file. Without them, the file is deleted. */
 async function summaryAfter(body, name, old, next) {
   const all = { ...files, "common.tf": common, "main.tf": `resource "terraform_data" "a" {\n${body}\n}` };
+  if (name === "prod.auto.tfvars") all[name] = overrides;
   const options = { directory: temporaryDirectory(all, onTestFinished), backend: memoryBackend() };
   await (await open(options)).apply();
   if (old === undefined) rmSync(path.join(options.directory, name));
@@ -198,6 +200,7 @@ it.each([
   ["merge(local.defaults, var.overrides).size", "prod.auto.tfvars", 'size = "large"', "sets overrides"],
   ["coalesce(var.tier, var.size)", "prod.auto.tfvars", 'tier = "large"', "sets size"],
   ['var.tier == "" ? local.defaults.size : var.tier', "prod.auto.tfvars", 'tier = "large"', "defaults.yaml:1"],
+  ["var.a", "prod.auto.tfvars", 'a = "six"', "terraform.tfvars:2"],
   ["var.tier", "prod.auto.tfvars", 'tier = "large"', "default of tier"],
   ['merge(local.defaults, { size = "large" })', "main.tf", 'size = "large"', "defaults.yaml:1"],
   ['file("anchors.yaml")', "anchors.yaml", "  size: large\n", "anchors.yaml:2"],
