@@ -250,3 +250,28 @@ it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", {
   expect(plan).toContain("time_sleep.unfinished (create)");
   expect(plan).toContain("ba7dad83-da18-4238-b8f0-1ca8e1c72f4c");
 });
+
+it("decides the conditional replacements of a released plan", { tags: ["long"] }, async () => {
+  const { run, write } = copyOf("conditional");
+  const applied = await run("apply -no-color saved.plan");
+  expect(applied).toContain("terraform_data.disk: Kept");
+  expect(applied).toContain("1 added, 1 changed, 1 destroyed");
+  write({ "landform.hcl": "conditional_replacements = false" });
+  expect(await run("apply -auto-approve -var owner=c")).toContain("2 added, 1 changed, 2 destroyed");
+});
+
+it("applies a released round, and then the others", { tags: ["long"] }, async () => {
+  const { run, write } = copyOf("round");
+  expect(await run("apply saved.plan", 2)).toContain("2 added");
+  write({ "landform.hcl": "rounds = true" });
+  expect(await run("apply -auto-approve")).toContain("4 added, 0 changed, 0 destroyed");
+});
+
+it("applies a released plan only in its own place", { tags: ["long"] }, async () => {
+  const { run, git, directory } = copyOf("place");
+  const saved = path.join(directory, "prod.plan");
+  git("init -q");
+  await run("init -all");
+  await run(`-root=dev apply ${saved}`, 1);
+  expect(await run(`-root=prod apply ${saved}`)).toContain("1 added");
+});

@@ -173,3 +173,27 @@ it.skipIf(!havePostgres)(
     expect((await server.state(workspace)).outputs.network.value).toBe("10.1.0.0/16 in north");
   },
 );
+
+it.skipIf(!havePostgres)("continues with a released server's rounds, limits and hold (needs PostgreSQL)", async () => {
+  const server = await restoredServer("server-0.6");
+  const [secondRound, largePlan] = ["run-MWmBywrcKmRGJX8g", "run-ZA9Fb2EPustaG2X8"];
+  const workspace = (name: string) => server.api("GET", `/organizations/default/workspaces/${name}`);
+  for (const workers of ["/agent-pools/apool-kS5MnRUgtBbJmCYW", "/organizations/default/shared-workers"])
+    expect((await server.api("GET", workers)).attributes["organization-scoped"]).toBe(false);
+
+  const box = sandbox();
+  const ended = await box.run(["server", "-end-restore"], { env: server.readEnvironment("server.env") });
+  expect(ended.stdout).toContain("by themselves again: 4.");
+
+  const token = readFileSync(path.join(stored, "server-0.6", "pool-token"), "utf8").trim();
+  const flags = [`-server=${server.url}`, "-once", "-run-as=self", "-confine=off", `-work-dir=${box.directory}/runs`];
+  const env = { LANDFORM_WORKER_TOKEN: token, SSL_CERT_FILE: server.env.SSL_CERT_FILE };
+  for (const id of [largePlan, secondRound]) {
+    await server.api("POST", `/runs/${id}/actions/apply`, {});
+    expect(await box.run(["worker", ...flags], { env })).toMatchObject({ code: 0 });
+    expect(await server.settled(id), await server.log(id, "apply")).toMatchObject({ status: "applied" });
+  }
+  const { owner, disk } = (await server.state(await workspace("large"))).outputs;
+  expect([owner.value, disk.value]).toEqual(["b", "31c07a7c-de7f-4adf-9c92-7b31d3aa10fe"]);
+  expect((await server.run(secondRound))["next-round-run-id"]).toMatch(/^run-/);
+});

@@ -1,0 +1,4 @@
+root "dev" {}
+root "prod" {
+  reads = ["../config/*.yaml"]
+}
