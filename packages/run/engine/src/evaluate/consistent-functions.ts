@@ -27,12 +27,17 @@ export function withConsistentFiles(
   crypto: CryptoAccess,
 ): FunctionTable {
   const wrapped = new Map<string, CtyFunction>();
-  for (const name of functions.names()) {
-    const fn = /^(?:core::)?(?:file|templatefile)/.test(name) ? functions.get(name) : undefined;
-    if (fn !== undefined) wrapped.set(name, consistent(name, fn, results, crypto));
-  }
-  return { ...functions, get: (name) => wrapped.get(name) ?? functions.get(name) };
+  const get = (name: string): CtyFunction | undefined => {
+    const known = wrapped.get(name);
+    if (known !== undefined) return known;
+    const fn = functions.get(name);
+    if (fn !== undefined) wrapped.set(name, readsFiles.test(name) ? consistent(name, fn, results, crypto) : fn);
+    return wrapped.get(name);
+  };
+  return { ...functions, get };
 }
+
+const readsFiles = /^(?:core::)?(?:file|templatefile)/;
 
 const takesAnything = { allowNull: true, allowUnknown: true, allowDynamic: true, allowMarked: true };
 

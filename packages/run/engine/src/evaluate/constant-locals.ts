@@ -1,6 +1,7 @@
 import type { Reference } from "@landform/addrs";
 import type { LocalConfig, Module } from "@landform/config";
 import { isWhollyKnown, type Value } from "@landform/cty";
+import type { FunctionResults } from "./consistent-functions.js";
 
 /**
  * Local values that depend on nothing but each other: the same in every instance of a module, in validation as in a
@@ -8,6 +9,12 @@ import { isWhollyKnown, type Value } from "@landform/cty";
  */
 export class ConstantLocals {
   readonly #values = new Map<LocalConfig, Value>();
+  /** Where validation records the files behind these values. None if no apply follows. */
+  readonly functionResults: FunctionResults | undefined;
+
+  constructor(functionResults?: FunctionResults) {
+    this.functionResults = functionResults;
+  }
 
   get(local: LocalConfig): Value | undefined {
     return this.#values.get(local);

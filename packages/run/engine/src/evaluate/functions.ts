@@ -18,16 +18,20 @@ export function functionsFor(
   context: OperationContext,
   { isApply, planTime, functionResults }: FunctionStage,
 ): FunctionTable {
-  const table = functionTable({
-    dialect: languageOf(context.dialect),
-    baseDirectory: context.directories.root,
-    pureOnly: !isApply,
-    ...context.functionAccess,
-    ...(planTime === undefined ? {} : { planTimestamp: planTime.getTime() }),
-  });
   const crypto = context.functionAccess?.crypto;
-  if (functionResults === undefined || crypto === undefined) return table;
-  return hasFeature(context.dialect, "consistentFileFunctions")
-    ? withConsistentFiles(table, functionResults, crypto)
-    : table;
+  const checked = (table: FunctionTable): FunctionTable =>
+    functionResults && crypto && hasFeature(context.dialect, "consistentFileFunctions")
+      ? withConsistentFiles(table, functionResults, crypto)
+      : table;
+  return checked(
+    functionTable({
+      dialect: languageOf(context.dialect),
+      baseDirectory: context.directories.root,
+      pureOnly: !isApply,
+      ...context.functionAccess,
+      // A template can read a file even if its own result is unknown, and so has no hash.
+      inTemplates: checked,
+      ...(planTime === undefined ? {} : { planTimestamp: planTime.getTime() }),
+    }),
+  );
 }

@@ -68,7 +68,8 @@ export function plan(
   return withProviders(context, async (providers) => {
     const startedAt = context.now?.() ?? new Date();
     const diags = new DiagnosticList();
-    const constants = new ConstantLocals();
+    const functionResults = new Map<string, string>();
+    const constants = new ConstantLocals({ kind: "record", hashes: functionResults });
     const planned = withGeneratedConfig(context, request);
     const schemas = await loadSchemas(planned.context, request.priorState, providers, diags);
     if (!diags.hasErrors) await context.providerInputs?.collect(context.config.module, schemas, context.dialect);
@@ -89,7 +90,6 @@ export function plan(
     diags.addAll(planProblems(context, request, removed));
     diags.addAll(deprecatedInputs(context, request));
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
-    const functionResults = new Map<string, string>();
     const requested: Planning = {
       ...planned,
       request,

@@ -68,7 +68,8 @@ async function walkValidation(
   for (const diagnostic of missing) diags.add(diagnostic);
   const graph = missing.length > 0 ? undefined : buildGraph(configGraph, input, diags, context.log);
   if (graph === undefined) return;
-  const stage = { isApply: false, isValidation: true };
+  const { functionResults } = constants;
+  const stage = { isApply: false, isValidation: true, ...(functionResults && { functionResults }) };
   const run = createRun({ context, schemas, providers, variables: new Map(), constants, ...stage });
   await walk(
     graph,

@@ -137,7 +137,7 @@ export function markedConfigValue(
   const { config } = vertex;
   const body = run.context.providerInputs?.complete(vertex.address, config?.body) ?? config?.body;
   if (body === undefined) return emptyValue(block);
-  const scope = (config && run.context.test?.providerScope(config)) ?? run.scopes.in(module, data);
+  const scope = (config && run.context.test?.providerScope(config)) ?? run.providerScopes.in(module, data);
   const value = evaluateBody(body, block, scope, diags);
   if (value === undefined) return undefined;
   if (run.needsKnownProviders !== true || isWhollyKnown(value)) return value;

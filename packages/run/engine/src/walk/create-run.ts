@@ -1,9 +1,9 @@
 import { Limiter } from "@landform/dag";
 import type { FunctionResults } from "../evaluate/consistent-functions.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
-import { functionsFor } from "../evaluate/functions.js";
+import { type FunctionStage, functionsFor } from "../evaluate/functions.js";
 import { LiveModules } from "../evaluate/live-modules.js";
-import { createScopes } from "../evaluate/module-scope.js";
+import { createScopes, type Scopes } from "../evaluate/module-scope.js";
 import type { InputValues, OperationContext } from "../operation.js";
 import { resourceLimiters } from "../providers/limits/resource-limiters.js";
 import { ProviderFunctions } from "../providers/provider-functions.js";
@@ -41,6 +41,16 @@ export function createRun(input: RunInput): Run {
     isValidation,
   });
   const limiter = new Limiter(context.parallelism);
+  const scopesFor = (stage: FunctionStage): Scopes =>
+    createScopes(
+      { dialect, workspace, directories, isApply, isValidation },
+      functionsFor(context, stage),
+      providerFunctions,
+      isValidation ? schemas : undefined,
+    );
+  const { functionResults, ...stage } = input;
+  const unchecked = scopesFor(stage);
+  const checked = functionResults === undefined ? unchecked : scopesFor(input);
   return {
     context,
     schemas,
@@ -49,12 +59,9 @@ export function createRun(input: RunInput): Run {
     rules: input.rules ?? [],
     constants: input.constants,
     modules: new LiveModules(context.config, context.test?.outputsOf),
-    scopes: createScopes(
-      { dialect, workspace, directories, isApply, isValidation },
-      functionsFor(context, input),
-      providerFunctions,
-      isValidation ? schemas : undefined,
-    ),
+    scopes: isValidation ? unchecked : checked,
+    localScopes: checked,
+    providerScopes: unchecked,
     providerFunctions,
     openObjects: new OpenObjects(),
     limiter,

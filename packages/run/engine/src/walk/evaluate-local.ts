@@ -13,7 +13,7 @@ export function evaluateLocal(vertex: LocalVertex, run: Run): Findings {
   const { config } = vertex;
   for (const module of run.modules.instancesOf(vertex.module)) {
     const constant = run.constants?.get(config);
-    const value = constant ?? evaluateValue(config.expression, run.scopes.in(module), diags, "named");
+    const value = constant ?? evaluateValue(config.expression, run.localScopes.in(module), diags, "named");
     if (value === undefined) continue;
     effects.push({ kind: "namedValue", of: "local", module, name: config.name, value });
     if (constant === undefined && diags.items.length === 0) offerConstant(vertex, value, run);

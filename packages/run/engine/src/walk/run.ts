@@ -17,6 +17,10 @@ export interface Run {
   readonly providers: ProviderInstances;
   readonly modules: LiveModules;
   readonly scopes: Scopes;
+  /** These record the results of file functions in validation too, because the plan reuses its `constants`. */
+  readonly localScopes: Scopes;
+  /** These neither record nor check files, because credentials may change between a plan and its apply. */
+  readonly providerScopes: Scopes;
   readonly providerFunctions: ProviderFunctions;
   /** None: functions that give something else each time are called. */
   readonly constants: ConstantLocals | undefined;

@@ -78,7 +78,7 @@ async function expand(
   const graph = buildGraph({ ...recipe, steps }, input, diags, context.log);
   if (graph === undefined || diags.hasErrors) return undefined;
   const run = createPlanRun(
-    { ...search, context, selection, request: { ...request, allowDeferral: false }, functionResults: new Map() },
+    { ...search, context, selection, request: { ...request, allowDeferral: false } },
     moves.state,
     resourceFacts(graph, input, { countsOrphans: true, rules: search.rules }),
   );
