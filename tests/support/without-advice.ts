@@ -56,7 +56,7 @@ const conditionLine = /^ {2}# \(only if .*\)\n/gm;
 
 /** Only landform says where a failed apply has stopped, in text or in the JSON log. */
 const standingLines =
-  /\n(?:\S*\[1m)?(?:Destroyed and not created again: |The apply has stopped\. ).*\n|^\{.*"type":"(?:not_recreated|apply_stopped)".*\n?/gm;
+  /\n(?:\S*\[1m)?(?:Destroyed and not created again: |Both the old and the new object exist: |The apply has stopped\. ).*\n|^\{.*"type":"(?:not_recreated|exist_twice|apply_stopped)".*\n?/gm;
 
 export function withoutStanding(output: string): string {
   return output.replaceAll(standingLines, "");

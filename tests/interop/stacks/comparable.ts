@@ -175,7 +175,7 @@ function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobod
     const { type } = message;
     if ((typeof type === "string" && untold.includes(type)) || isAboutMixedUp(message)) return [];
     // Only landform says where a failed apply has stopped.
-    if (type === "not_recreated" || type === "apply_stopped") return [];
+    if (type === "not_recreated" || type === "exist_twice" || type === "apply_stopped") return [];
     if (suggestsOtherModuleInstance(message)) return [];
     // Terraform is silent if a later edit has removed or renamed the block that `-replace` names.
     if (message["@message"] === "Warning: Nothing to replace") return [];

@@ -149,6 +149,8 @@ export interface ApplyRequest {
 export interface ApplyStanding {
   /** The failed or skipped replacements that have left no object, and the objects that another's deletion has removed. */
   readonly notRecreated: readonly string[];
+  /** The failed or skipped replacements that have created their new object, and still have the old one. */
+  readonly existTwice: readonly string[];
   readonly done: readonly string[];
   readonly failed: readonly string[];
   /** These were not started, or stopped between the two steps of a replacement. */

@@ -63,6 +63,12 @@ it("says where an aborted apply stands", async () => {
   const project = await open({ directory: "infra", env, onOutput: (text) => (output += text) });
   const onEvent = ({ kind }) => kind === "applyDone" && controller.abort();
   const { standing } = await project.apply({ signal: controller.signal, onEvent }).catch((error) => error);
-  expect(standing).toEqual({ notRecreated: ["terraform_data.a"], done: [], failed: [], skipped: ["terraform_data.a"] });
+  expect(standing).toEqual({
+    notRecreated: ["terraform_data.a"],
+    existTwice: [],
+    done: [],
+    failed: [],
+    skipped: ["terraform_data.a"],
+  });
   expect(output).toMatch(/Error: .*not created again: terraform_data\.a\.\n.*0 done, 0 failed, 1 skipped\.\n$/s);
 });

@@ -37,8 +37,9 @@ describe("where an apply stands", () => {
   it.each([
     { before: chain(1), after: chain(2), failing: ["create a"], want: "notRecreated a,b; done c; failed a; skipped b" },
     { before: chain(1), after: chain(2), failing: ["destroy b"], want: "done c; failed b; skipped a" },
-    { before: first(1), after: first(2), failing: ["destroy a"], want: "failed a" },
-    { before: first(1), after: first(2), stopsAt: "create a", want: "skipped a" },
+    { before: first(1), after: first(2), failing: ["destroy a"], want: "existTwice a; failed a" },
+    { before: first(1), after: first(2), failing: ["create a"], want: "failed a" },
+    { before: first(1), after: first(2), stopsAt: "create a", want: "existTwice a; skipped a" },
     {
       before: object("a", "fixed = 1"),
       after: object("a", "fixed = 2"),

@@ -10,16 +10,32 @@ export function standingLines(
   quote: (address: string) => string = (address) => address,
 ): readonly LogLine[] {
   if (standing === undefined) return [];
-  const { notRecreated, done, failed, skipped } = standing;
+  const { notRecreated, existTwice, done, failed, skipped } = standing;
   const lost: LogLine = {
     level: "warn",
     message: `Destroyed and not created again: ${abridge(notRecreated.map(quote), mostAddresses).join(", ")}.`,
     fields: { type: "not_recreated", resources: notRecreated },
   };
+  const twice: LogLine = {
+    level: "warn",
+    message: `Both the old and the new object exist: ${abridge(existTwice.map(quote), mostAddresses).join(", ")}.`,
+    fields: { type: "exist_twice", resources: existTwice },
+  };
   const counts: LogLine = {
     level: "info",
-    message: `The apply has stopped. Changes: ${done.length} done, ${failed.length} failed, ${skipped.length} skipped.`,
+    message: `The apply has stopped. Changes: ${formatCounts(standing)}.`,
     fields: { type: "apply_stopped", done, failed, skipped },
   };
-  return notRecreated.length > 0 ? [lost, counts] : [counts];
+  return [...(notRecreated.length > 0 ? [lost] : []), ...(existTwice.length > 0 ? [twice] : []), counts];
+}
+
+/** "0 done" would suggest that nothing has changed, so it is left out if a replacement is half done. */
+function formatCounts({ existTwice, done, failed, skipped }: ApplyStanding): string {
+  const halfDone = new Set(existTwice);
+  return [
+    ...(done.length > 0 || halfDone.size === 0 ? [`${done.length} done`] : []),
+    ...(halfDone.size > 0 ? [`${halfDone.size} half done`] : []),
+    `${failed.length} failed`,
+    `${skipped.filter((address) => !halfDone.has(address)).length} skipped`,
+  ].join(", ");
 }

@@ -54,13 +54,20 @@ export class ChangeTally {
   /** Where things stand now. A provider call that is still running counts as failed. */
   standing(): ApplyStanding {
     const steps = this.#vertices.filter(isChange).filter(({ change }) => change.address.resource.mode === "managed");
-    const found: Record<keyof ApplyStanding, string[]> = { notRecreated: [], done: [], failed: [], skipped: [] };
+    const found: Record<keyof ApplyStanding, string[]> = {
+      notRecreated: [],
+      existTwice: [],
+      done: [],
+      failed: [],
+      skipped: [],
+    };
     for (const [change, own] of groupBy(steps, (step) => step.change)) {
       const name = formatObject(change);
       found[this.#outcomeOf(change, own)].push(name);
       const wasDestroyed = own.some((step) => step.kind === "destroy" && this.#deleting.has(objectAt(step)));
       if (isReplace(change.change.action) && wasDestroyed && this.#working.getObject(change.address) === undefined)
         found.notRecreated.push(name);
+      if (this.#hasOldObject(own) && this.#working.getObject(change.address) !== undefined) found.existTwice.push(name);
     }
     found.notRecreated = [...new Set([...found.notRecreated, ...this.#lost])];
     for (const names of Object.values(found)) names.sort();
@@ -76,8 +83,14 @@ export class ChangeTally {
     if (!this.#made.has(change)) return "skipped";
     // A later step may have tainted the object, or have found it gone.
     if (object?.status !== "ready") return "failed";
-    const hasOldObject = making.deposedKey !== undefined && this.#working.getObject(address, making.deposedKey);
-    return hasOldObject ? "skipped" : "done";
+    return this.#hasOldObject(steps) ? "skipped" : "done";
+  }
+
+  /** Whether a replacement has deposed an object, and not destroyed it. */
+  #hasOldObject(steps: readonly ChangeStep[]): boolean {
+    const making = steps.find((step) => step.kind === "apply");
+    if (making?.deposedKey === undefined) return false;
+    return this.#working.getObject(making.change.address, making.deposedKey) !== undefined;
   }
 }
 
