@@ -43,7 +43,7 @@ describe("-allow-deferral", () => {
     expect([...plan.stdout.matchAll(/# (\S+) was deferred\n {2}# \((.*)\)/g)].map(([, ...found]) => found)).toEqual([
       ["module.m[*].terraform_data.inner", "because the number of instances is not known yet"],
       ["terraform_data.b[*]", "because the number of instances is not known yet"],
-      ["terraform_data.c", "because it depends on something that is deferred"],
+      ["terraform_data.c", "because it belongs with something that is deferred"],
     ]);
     const shown = JSON.parse((await box.run(["show", "-json", "plan"], options)).stdout);
     expect({ deferred: shown.deferred_changes.length, complete: shown.complete }).toEqual({

@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { cases } from "../../../oracles/first-applies/cases.mjs";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
 
+const mirror = process.env.LANDFORM_TEST_MIRROR;
+
 const unknownKeys = {
   "main.tf": `
 resource "terraform_data" "subnet" { count = 2 }
@@ -99,5 +101,92 @@ resource "terraform_data" "copy" { for_each = toset(local.ids) }
       "The for_each of terraform_data.copy is still unknown after another round. It depends on terraform_data.build.id,",
     );
     expect(code).toBe(1);
+  });
+});
+
+describe("what belongs together", () => {
+  const password =
+    'ephemeral "random_password" "p" { length = 12 }\nlocals { p = ephemeral.random_password.p.result }\n';
+  const logs = (value: string) =>
+    `provisioner "local-exec" {\n command = "printenv VALUE >> log"\n environment = { VALUE = ${value} }\n}`;
+  const data = (name: string, ...lines: string[]) => `resource "terraform_data" "${name}" {\n${lines.join("\n")}\n}\n`;
+  const keys = "for_each = toset([terraform_data.source.id])";
+  const behindProvider = (body = "", token = '"fixed"') => `
+provider "tls" {
+  proxy {
+    url      = "http://127.0.0.1:1"
+    username = terraform_data.source.id
+    password = ${token}
+  }
+}
+resource "tls_private_key" "user" {
+  algorithm = "ED25519"
+  ${body}
+}
+`;
+  const inModule = `module "m" {\n source = "./m"\n ${keys}\n p = local.p\n}\n`;
+  const stored = password + data("source") + data("store", logs("local.p"));
+  const sourceUses = password + data("source", logs("local.p"));
+  const alwaysRuns = data("source", "triggers_replace = timestamp()", logs('"ran"'));
+
+  async function initialized(main: string) {
+    const module = `variable "p" { ephemeral = true }\n${data("user", logs("var.p"))}`;
+    const started = commandLine({ "main.tf": main, "m/main.tf": module, log: "" });
+    await started.run(mirror && main.includes("tls") ? `init -plugin-dir=${mirror}` : "init");
+    return started;
+  }
+
+  it.skipIf(!mirror).each([
+    { name: "a password behind unknown keys", main: stored + inModule, uses: 2, hasRounds: true },
+    { name: "a password behind a provider", main: stored + behindProvider(logs("local.p")), uses: 2, hasRounds: true },
+    { name: "a password of the source", main: sourceUses + behindProvider(logs("local.p")), uses: 2, hasRounds: false },
+    { name: "a provider's token", main: sourceUses + behindProvider("", "local.p"), uses: 1, hasRounds: true },
+    { name: "a provisioner that always runs", main: alwaysRuns + behindProvider(), uses: 1, hasRounds: false },
+  ])("$name (needs LANDFORM_TEST_MIRROR)", async ({ main, uses, hasRounds }) => {
+    const { box, run } = await initialized(main);
+    const { code, stdout, stderr } = await run("apply -auto-approve -rounds");
+    expect([code, stderr, stdout.includes("Planning round 2")]).toEqual([0, "", hasRounds]);
+    expect(stdout.includes("Planned with unknown provider settings")).toBe(!hasRounds);
+    const values = box.read("log").match(/.+/g);
+    expect(values).toEqual(Array(uses).fill(values[0]));
+  });
+
+  it("refuses to split a password between keys and their source", async () => {
+    const { box, run } = await initialized(sourceUses + inModule);
+    const { code, stderr } = await run("apply -auto-approve -rounds");
+    expect([code, stderr, box.read("log")]).toEqual([1, expect.stringContaining("Ephemeral value would differ"), ""]);
+  });
+
+  it("carries a trigger and an old object from a saved round to a plain apply", async () => {
+    const first = "lifecycle { create_before_destroy = true }";
+    const trigger = "lifecycle { replace_triggered_by = [terraform_data.source] }";
+    const count = "count = terraform_data.source.output";
+    const { run } = await initialized(data("source", "input = 1", first) + data("user", count, trigger));
+    await run("apply -auto-approve -rounds");
+    await run("plan -rounds -replace=terraform_data.source -out=saved");
+    expect((await run("apply saved")).stdout).toContain("1 added, 0 changed, 0 destroyed");
+    expect((await run("apply -auto-approve")).stdout).toContain("1 added, 0 changed, 2 destroyed");
+    const again = await run("apply -auto-approve -rounds -replace=terraform_data.source");
+    expect(again.stdout).toContain("2 added, 0 changed, 2 destroyed");
+  });
+
+  it("keeps a trigger under -all, where another root makes the keys unknown", async () => {
+    const files = (version: number) => ({
+      "net/main.tf": `${data("net", `input = [1, ${version}]`)}output "size" { value = terraform_data.net.output[0] }`,
+      "app/main.tf":
+        'data "terraform_remote_state" "net" {\n backend = "local"\n config = { path = "../net/terraform.tfstate" }\n}\n' +
+        data("release", `input = ${version}`) +
+        data(
+          "user",
+          "count = data.terraform_remote_state.net.outputs.size",
+          logs(`${version}`),
+          "lifecycle { replace_triggered_by = [terraform_data.release] }",
+        ),
+    });
+    const { box, run } = commandLine(files(1));
+    await run("init -all");
+    await run("apply -all -auto-approve");
+    box.write(files(2));
+    expect([(await run("apply -all -auto-approve")).code, box.read("app/log")]).toEqual([0, "1\n2\n"]);
   });
 });

@@ -139,7 +139,7 @@ export type DeferredReason =
   | "absent_prereq"
   /** The provider gave no reason. */
   | "unknown"
-  /** It depends on something that is deferred. */
+  /** It depends on something that is deferred, or must be applied together with it. */
   | "deferred_prereq";
 
 /** The known part of a change that is deferred to a later plan. */

@@ -44,6 +44,12 @@ export class ValueSources {
     return search.finish();
   }
 
+  ofExpressions(module: ModuleNode, expressions: readonly Expression[]): Sources {
+    const search = this.#search();
+    for (const expression of expressions) search.addExpression(module, expression);
+    return search.finish();
+  }
+
   /** The sources of everything that has an effect: blocks, conditions and the root module's outputs. */
   ofEverything(): Sources {
     const search = this.#search();
@@ -74,6 +80,16 @@ export class ValueSources {
   #search(): Search {
     return new Search(this.#index, this.#outputs, this.#input);
   }
+}
+
+/** Adds the `for_each` of their block if one of `expressions` reads `each.value`. */
+export function withForEach(
+  expressions: readonly Expression[],
+  forEach: Expression | undefined,
+): readonly Expression[] {
+  const readsElement = (expression: Expression): boolean =>
+    traversalsIn(expression).some(({ root, steps }) => root === "each" && nameOf(steps[0]) === "value");
+  return forEach !== undefined && expressions.some(readsElement) ? [...expressions, forEach] : expressions;
 }
 
 /** Whether the value of a vertex matters only if something else reads it. */
@@ -112,7 +128,7 @@ class Search {
   }
 
   addBody({ module, config }: ResourceVertex, schema: BlockSchema): void {
-    for (const { expression } of expressionsInBody(config.body, schema)) this.#addExpression(module, expression);
+    for (const { expression } of expressionsInBody(config.body, schema)) this.addExpression(module, expression);
   }
 
   addReference(module: ModuleNode, reference: Reference, ofElement?: string): void {
@@ -133,9 +149,10 @@ class Search {
     // Iterating over the set also visits the vertices that are added meanwhile.
     for (const vertex of this.#followed) {
       if (vertex.kind === "local" || vertex.kind === "output") {
-        this.#addExpression(vertex.module, vertex.config.expression);
+        this.addExpression(vertex.module, vertex.config.expression);
       } else if (vertex.kind === "variable" && vertex.input !== undefined) {
-        this.#addExpression(callerOf(this.#input.config, vertex.module) ?? vertex.module, vertex.input);
+        const caller = callerOf(this.#input.config, vertex.module) ?? vertex.module;
+        for (const each of withForEach([vertex.input], vertex.module.call?.forEach)) this.addExpression(caller, each);
       } else if (vertex.kind === "moduleEnd") {
         for (const output of this.#outputs.get(vertex.called) ?? []) this.follow(output);
       }
@@ -143,7 +160,7 @@ class Search {
     return { attributes: this.#attributes, functions: this.#functions };
   }
 
-  #addExpression(module: ModuleNode, expression: Expression): void {
+  addExpression(module: ModuleNode, expression: Expression): void {
     const ofElements = attributesOfElements(expression);
     for (const traversal of traversalsIn(expression, ({ name }) => this.#functions.add(name))) {
       const reference = parseReference(traversal, new DiagnosticList(), { dialect: this.#input.dialect });

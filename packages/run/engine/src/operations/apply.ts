@@ -175,8 +175,9 @@ function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {
   return new Map(current.map(({ change }) => [formatAbsResourceInstance(change.address), change]));
 }
 
-function leavingInstances({ changes }: Plan): ReadonlySet<string> {
-  const leaving = changes.filter(({ change, deposedKey }) => deposedKey === undefined && isRemoval(change.action));
+function leavingInstances({ changes, deferred }: Plan): ReadonlySet<string> {
+  const all = [...changes, ...deferred.map(({ change }) => change)];
+  const leaving = all.filter(({ change, deposedKey }) => deposedKey === undefined && isRemoval(change.action));
   return new Set(leaving.map(({ address }) => formatAbsResourceInstance(address)));
 }
 

@@ -123,10 +123,6 @@ describe("what can't be planned yet", () => {
       "~ test_object.a
           result = "xy" -> ?
           value = "xy" -> "xyz"
-      + test_object.d
-          id = ?
-          name = "d"
-          result = ?
       deferred test_object.b[*] instance_count_unknown: + test_object.b
           id = ?
           name = ?
@@ -134,6 +130,10 @@ describe("what can't be planned yet", () => {
       deferred test_object.c deferred_prereq: + test_object.c
           id = ?
           name = ?
+          result = ?
+      deferred test_object.d deferred_prereq: + test_object.d
+          id = ?
+          name = "d"
           result = ?
       + output.many = ?"
     `);

@@ -50,6 +50,7 @@ import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
+import { cutRound } from "../walk/plan/rounds/cut-round.js";
 import { unmatchedPatterns, unmatchedRules } from "../walk/plan/unmatched-patterns.js";
 import { unknownReplacements } from "../walk/plan/unmatched-replacements.js";
 import { walk } from "../walk/walk.js";
@@ -60,11 +61,29 @@ import { validateConfig } from "./validate.js";
  * Compute the changes that make the infrastructure match the configuration. With errors, the result may hold a partial
  * plan, which can be shown but not applied.
  */
-export function plan(
+export async function plan(
   context: OperationContext,
   request: PlanRequest,
   moveTrial?: MoveTrial,
 ): Promise<WithDiagnostics<Plan | undefined>> {
+  const { reasonNotToWait, ...round } = await planOnce(context, request, { moveTrial, providersWait: true });
+  if (reasonNotToWait === undefined) return round;
+  const { value, diagnostics } = await planOnce(context, request, { moveTrial, providersWait: false });
+  if (hasErrors(diagnostics)) return round;
+  const detail = `Providers cannot wait for their settings, because ${reasonNotToWait}. They have planned with unknown settings, as they do without rounds. Check that they have not used a default region or cluster.`;
+  return {
+    value,
+    diagnostics: [...diagnostics, warningAt(undefined, "Planned with unknown provider settings", detail)],
+  };
+}
+
+type Attempt = WithDiagnostics<Plan | undefined> & Partial<Pick<PlanResults, "reasonNotToWait">>;
+
+function planOnce(
+  context: OperationContext,
+  request: PlanRequest,
+  { moveTrial, providersWait }: Required<Pick<Planning, "moveTrial" | "providersWait">>,
+): Promise<Attempt> {
   return withProviders(context, async (providers) => {
     const startedAt = context.now?.() ?? new Date();
     const diags = new DiagnosticList();
@@ -104,6 +123,7 @@ export function plan(
       startedAt,
       functionResults,
       moveTrial,
+      providersWait,
     };
     const planning = await withNewMatches(requested, diags);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
@@ -128,7 +148,7 @@ export function plan(
       if (diags.hasErrors) return { value: { ...value, errored: true }, diagnostics: diags.items };
     }
     checkApplyOrder(planned.context, value, schemas, diags);
-    return { value, diagnostics: diags.items };
+    return { value, diagnostics: diags.items, reasonNotToWait: results?.reasonNotToWait };
   });
 }
 
@@ -231,9 +251,11 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
     found,
   );
   await earlyReads?.finish();
-  found.addAll(await run.openObjects.close());
   deferUnverifiable(graph, run);
   deferDeletions(run);
+  const isApplyable = request.mode === "normal" && planning.moveTrial === undefined && !found.hasErrors;
+  if (isApplyable && run.results.deferred.length > 0) await cutRound(graph, run, found);
+  found.addAll(await run.openObjects.close());
   if (planning.moveTrial === undefined) markConditionalChanges(graph, run, request);
   checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);

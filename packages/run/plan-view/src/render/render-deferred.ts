@@ -27,5 +27,5 @@ const reasons: Readonly<Record<string, string>> = {
   provider_config_unknown: "because the provider configuration is not known yet",
   absent_prereq: "because something it needs does not exist yet",
   unknown: "because the provider asked for it",
-  deferred_prereq: "because it depends on something that is deferred",
+  deferred_prereq: "because it belongs with something that is deferred",
 };

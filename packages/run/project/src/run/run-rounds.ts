@@ -64,6 +64,8 @@ export function addressesLeftToReplace(texts: readonly string[], { changes, defe
   return texts.flatMap((text) => {
     const pattern = parsePattern(text);
     if (pattern === undefined || !changes.some(({ address }) => matchesPattern(pattern, address))) return [text];
-    return deferred.filter(({ change }) => matchesPattern(pattern, change.address)).map(({ address }) => address);
+    return deferred
+      .filter(({ change }) => change.deposedKey === undefined && matchesPattern(pattern, change.address))
+      .map(({ address }) => address);
   });
 }

@@ -1,8 +1,16 @@
-import { configResourceOf, formatAbsProviderConfig, formatAbsResource, formatConfigResource } from "@landform/addrs";
+import {
+  configResourceOf,
+  formatAbsProviderConfig,
+  formatAbsResource,
+  formatAbsResourceInstance,
+  formatConfigResource,
+} from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
+import { memoize } from "@landform/diagnostics";
 import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { newDeposedKey } from "@landform/state";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
+import { objectBefore } from "../ordering/object-before.js";
 import {
   type ChangeVertex,
   type ExpansionVertex,
@@ -46,13 +54,14 @@ function addChange(draft: GraphDraft<Vertex>, change: ResourceInstanceChange, pl
   const { action } = change.change;
   const resource = places.resources.get(formatConfigResource(configResourceOf(change.address)));
   const createsFirst = action === "create-then-delete";
-  const deposedKey = createsFirst ? unusedDeposedKey(change, plan) : change.deposedKey;
+  const keptKey = createsFirst ? keptOldObjects(plan).get(formatAbsResourceInstance(change.address)) : undefined;
+  const deposedKey = createsFirst ? (keptKey ?? unusedDeposedKey(change, plan)) : change.deposedKey;
   const key = deposedKey === undefined ? {} : { deposedKey };
   const making =
     resource !== undefined && isMade(change, resource)
       ? makingOf(change, resource, createsFirst ? key : {})
       : undefined;
-  const ending = endingOf(change, key);
+  const ending = keptKey === undefined ? endingOf(change, key) : undefined;
   const provider = places.providers.get(formatAbsProviderConfig(change.provider));
   for (const vertex of [making, ending]) {
     if (vertex === undefined) continue;
@@ -98,3 +107,9 @@ function unusedDeposedKey({ address }: ResourceInstanceChange, { priorState }: P
   const instance = priorState.resources.get(formatAbsResource(address))?.instances.get(address.key);
   return newDeposedKey(instance?.deposed ?? new Map());
 }
+
+/** The keys of the objects that this plan deposes and a later round destroys, by the address of their instance. */
+const keptOldObjects = memoize(({ deferred, priorState }: Plan): ReadonlyMap<string, string | undefined> => {
+  const kept = deferred.filter(({ change }) => change.deposedKey !== undefined && !objectBefore(priorState, change));
+  return new Map(kept.map(({ change }) => [formatAbsResourceInstance(change.address), change.deposedKey]));
+});

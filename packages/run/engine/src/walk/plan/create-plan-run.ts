@@ -24,6 +24,8 @@ export interface PlanRunInput {
   >;
   readonly providers: ProviderInstances;
   readonly schemas: Schemas;
+  /** `false` configures providers with unknown settings although deferral is allowed. */
+  readonly providersWait?: boolean;
   readonly startedAt: Date;
   /** Collects `Plan.functionResults`. */
   readonly functionResults?: Map<string, string>;
@@ -53,7 +55,7 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
       rules: input.rules,
       isApply: false,
       planTime: startedAt,
-      ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: true }),
+      ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: input.providersWait !== false }),
       ...(input.functionResults && { functionResults: { kind: "record", hashes: input.functionResults } }),
     }),
     options: {

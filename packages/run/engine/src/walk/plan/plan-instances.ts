@@ -149,7 +149,8 @@ function planByMode(
     );
   }
   const found = new DiagnosticList();
-  const forced = isDeferred ? undefined : forcedReplacement(instance, module, run, found);
+  // The trigger of a deferred instance may be deferred too, and then has no change yet.
+  const forced = forcedReplacement(instance, module, run, isDeferred ? new DiagnosticList() : found);
   found.addTo(diags);
   const move = run.moveTo(address);
   const history = {

@@ -44,6 +44,8 @@ export class PlanResults {
   /** The provider configurations, by `formatAbsProviderConfig`, that had unknown settings. */
   readonly unsureProviders = new Set<string>();
   doubtedObjects: readonly DoubtedObject[] = [];
+  /** Why the plan should be made again with providers that do not wait for their settings. It follows "because". */
+  reasonNotToWait: string | undefined;
   readonly checks: CheckResults;
   /** As the last run left it, brought to the present schemas and addresses. */
   readonly previousRun: WorkingState;
@@ -86,6 +88,11 @@ export class PlanResults {
     this.#changes = this.#changes.filter((change) => !waiting.has(change));
     for (const change of waiting) {
       this.addDeferred({ reason: "deferred_prereq", address: formatAbsResourceInstance(change.address), change });
+      const { address, deposedKey } = change;
+      if (deposedKey === undefined) this.#byResource.get(formatAbsResource(address))?.delete(address.key);
+      if (change.change.importing === undefined) continue;
+      this.previousRun.removeObject(address);
+      this.refreshed.removeObject(address);
     }
   }
 

@@ -1,0 +1,113 @@
+import { emptyState } from "@landform/state";
+import { describe, expect, it } from "vitest";
+import { applied, formatState, planned } from "../../../testing/engine-fixture.js";
+import { TestCloud } from "../../../testing/test-provider.js";
+
+const object = (name: string, ...lines: string[]) =>
+  `resource "test_object" "${name}" {\n name = "${name}"\n${lines.join("\n")}\n}\n`;
+const createsFirst = "lifecycle { create_before_destroy = true }";
+const triggeredBy = (name: string) => `lifecycle { replace_triggered_by = [test_object.${name}] }`;
+const unknownCount = "count = test_object.source.result.count";
+const source = (version: number, ...lines: string[]) =>
+  object("source", `value = { count = 1, v = ${version} }`, ...lines);
+const user = (...lines: string[]) => object("user", unknownCount, ...lines);
+
+/** `round` applies one round of a configuration, and returns the calls that it has made. */
+function project() {
+  const options = { cloud: new TestCloud(), priorState: emptyState, allowDeferral: true };
+  const round = async (text: string) => {
+    const files = { "main.tf": text, "m/main.tf": `variable "id" {}\n${object("inner", "value = var.id")}` };
+    const { state, log, diagnostics } = await applied(files, options);
+    options.priorState = state;
+    return log.join(", ") + diagnostics;
+  };
+  return { options, round, twoRounds: async (text: string) => [await round(text), await round(text)] };
+}
+
+describe("an edit that makes the keys of an existing object unknown", () => {
+  it.each([
+    {
+      name: "a trigger waits",
+      config: (v) => source(v) + object("release", `value = ${v}`) + user(triggeredBy("release")),
+      want: ["update source", "destroy user, update release, create user"],
+    },
+    {
+      name: "a trigger that is the source taints",
+      config: (v) => source(v) + user(triggeredBy("source")),
+      want: ["update source", "destroy user, create user"],
+    },
+    {
+      name: "a trigger on an attribute that stays does not taint",
+      config: (v) => source(v) + user(triggeredBy("source.id")),
+      want: ["update source", ""],
+    },
+    {
+      name: "an unchanged dependent keeps its trigger",
+      config: (v) => source(v) + user() + object("last", "depends_on = [test_object.user]", triggeredBy("source")),
+      want: ["update source", "destroy last, create last"],
+    },
+    {
+      name: "a parent is replaced after its child is destroyed",
+      config: (v) => source(v) + object("parent", `fixed = ${v}`) + user("fixed = test_object.parent.id"),
+      want: ["update source", "destroy user, destroy parent, create parent, create user"],
+    },
+    {
+      name: "create_before_destroy waits for a module",
+      config: (v) =>
+        `${source(v) + object("cert", `fixed = ${v}`, createsFirst)}module "m" {\n source = "./m"\n ${unknownCount}\n id = test_object.cert.id\n}`,
+      want: ["update source", "create cert, update inner, destroy cert"],
+    },
+    {
+      name: "the old source outlives its use",
+      config: (v) => source(v, `fixed = ${v}`, createsFirst) + user("value = test_object.source.id"),
+      want: ["create source", "update user, destroy source"],
+    },
+    {
+      name: "a deletion waits for its user",
+      config: (v) => source(v) + (v === 1 ? object("old") + user("fixed = test_object.old.id") : user()),
+      want: ["update source", "destroy user, destroy old, create user"],
+    },
+    {
+      name: "a child of a replaced source goes first",
+      config: (v) =>
+        source(v, `fixed = ${v}`) +
+        object("child", "fixed = test_object.source.id") +
+        user("value = test_object.child.id"),
+      want: ["destroy child, destroy source, create source, create child", "update user"],
+    },
+    {
+      name: "a new object may need the name of one that waits",
+      config: (v) => source(v) + user() + (v === 1 ? "" : object("heir")),
+      want: ["update source", "create heir"],
+    },
+  ])("$name", async ({ config, want }) => {
+    const { round, twoRounds } = project();
+    await twoRounds(config(1));
+    expect([...(await twoRounds(config(2))), await round(config(2))]).toEqual([...want, ""]);
+  });
+
+  it("leaves a deferred import out of the state", async () => {
+    const { options, round, twoRounds } = project();
+    await twoRounds(source(1) + user());
+    options.cloud.objects.set("x", { name: "other" });
+    const config = `${source(2) + user() + object("found")}import {\n to = test_object.found\n id = "x"\n}`;
+    await round(config);
+    expect(formatState(options.priorState)).not.toContain("found");
+    expect(await round(config)).toBe("update found");
+  });
+
+  it("refuses a taint that would skip a destroy-time provisioner", async () => {
+    const { options, twoRounds } = project();
+    const leaving = user(triggeredBy("source"), 'provisioner "local-exec" {\n when = destroy\n command = "leave"\n}');
+    await twoRounds(source(1) + leaving);
+    expect(await planned(source(2) + leaving, options)).toMatch(/error: .*Replacement cannot wait.*user\[0\]/);
+  });
+});
+
+it.each([
+  ["", 1],
+  ["lifecycle { ignore_changes = [fixed] }", 0],
+])("creates an object with a timestamp once: %j", async (lifecycle, index) => {
+  const rounds = await project().twoRounds(source(1) + user() + object("always", "fixed = timestamp()", lifecycle));
+  expect([rounds[index], rounds[1 - index]].map((calls) => calls.includes("always"))).toEqual([true, false]);
+});
