@@ -14,9 +14,14 @@ const printUsage = 'data:text/javascript,process.on("exit",()=>console.error(JSO
 /** Each gives three lines for one service. */
 const shapes = {
   anchors: (index, isNew) => `svc${index}:\n  <<: *base\n  port: ${isNew && index === 7 ? 80 : 1000 + index}\n`,
+  "a large anchor": (index, isNew) => `svc${index}:\n  <<: *large\n  backup: ${isNew || index !== 7}\n`,
+  "a list of equal values": (index, isNew) =>
+    `- name: svc${index}\n  public: true\n  backup: ${isNew || index !== 7}\n`,
   "equal values": (index, isNew) => `svc${index}:\n  public: true\n  backup: ${isNew || index !== 7}\n`,
   "equal values, many edits": (index, isNew) => `svc${index}:\n  public: true\n  backup: ${isNew || index % 3 > 0}\n`,
 };
+const flags = Array.from({ length: 10 }, (_, index) => `option${index}: true`);
+const header = `base: &base { tier: web }\nlarge: &large { ${flags.join(", ")} }\nlist:\n`;
 const inputs = { text: 'file("services.yaml")', decoded: 'yamldecode(file("services.yaml"))' };
 
 function run(cwd, ...args) {
@@ -31,7 +36,7 @@ function measure(lines, service, input) {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-bench-"));
   const writeServices = (isNew) => {
     const services = Array.from({ length: lines / 3 }, (_, index) => service(index, isNew));
-    writeFileSync(path.join(directory, "services.yaml"), `base: &base\n  tier: web\n${services.join("")}`);
+    writeFileSync(path.join(directory, "services.yaml"), header + services.join(""));
   };
   try {
     writeFileSync(path.join(directory, "main.tf"), `resource "terraform_data" "a" { input = ${input} }\n`);

@@ -94,10 +94,15 @@ function search(uses: readonly FileUse[], input: DataInput, isExplained: boolean
   return budget.isExhausted ? uses.map((use) => candidateAt(use)) : findings;
 }
 
+/** More files than this are parts of one collection rather than layers, and naming them all would tell nothing. */
+const mostLayers = 3;
+
 /** The files that may have lost an override. A deleted line has no number. */
 function overridingFiles(uses: readonly FileUse[], found: readonly Finding[]): readonly Finding[] {
   const named = new Set(found.map(({ filename }) => filename));
-  return uses.filter(({ isOverride, read }) => isOverride && !named.has(read.path)).map((use) => candidateAt(use));
+  const overriding = uses.filter(({ isOverride, read }) => isOverride && read.kind === "file" && !named.has(read.path));
+  const paths = new Set(overriding.map(({ read }) => read.path));
+  return paths.size > mostLayers ? [] : overriding.map((use) => candidateAt(use));
 }
 
 /** Only a constant or an input is a source. Other values end a trace because their origins are listed elsewhere. */

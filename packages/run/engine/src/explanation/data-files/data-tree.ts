@@ -22,6 +22,7 @@ export function treeOfLines(text: string): DataTree {
 
 /** Null, unknown and marked parts are empty. */
 export function treeOfValue(value: Value | undefined): DataTree {
+  // A value is in no file.
   const line = 0;
   if (value?.kind !== "known" || value.marks.size > 0) return scalar(undefined, line);
   const { kind } = value.type;
