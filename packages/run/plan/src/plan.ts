@@ -121,8 +121,8 @@ export interface ResourceInstanceChange {
   readonly change: Change;
   readonly reason?: ActionReason;
   readonly requiredReplace: readonly Path[];
-  /** The apply may keep the present object: only unknown values force this replacement, or this creates a doubted object. */
-  readonly isConditional?: boolean;
+  /** Set if the apply makes this change only on that condition, and may keep the present object otherwise. */
+  readonly condition?: ChangeCondition;
   /** For the provider, from plan to apply. */
   readonly private: Uint8Array;
 }
@@ -177,3 +177,9 @@ export function isReplace(action: Action): boolean {
 export function isForgettingReplace(action: Action): boolean {
   return action === "forget-then-create" || action === "create-then-forget";
 }
+
+export type ChangeCondition =
+  /** Of a replacement that only unknown values force. */
+  | "valuesChange"
+  /** Of the creation of a doubted object. */
+  | "objectIsGone";

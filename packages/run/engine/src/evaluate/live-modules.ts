@@ -45,6 +45,12 @@ export class LiveModules {
     else known.push(...evaluated);
   }
 
+  /** Drop all instances of a module call, so that it can be expanded again. */
+  forgetCall(caller: ModuleNode, callName: string): void {
+    const node = caller.children.get(callName);
+    if (node !== undefined) this.#instances.delete(node);
+  }
+
   #takeGivenOutputs(instance: LiveModule): boolean {
     const given = this.#givenOutputs(instance.address);
     if (given === undefined) return false;

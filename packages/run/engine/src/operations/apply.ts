@@ -8,7 +8,9 @@ import { type ApplyJournal, type ProviderOperation, type State, WorkingState } f
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
+import { hasConditionalChanges } from "../graph/ordering/connect-conditional.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
+import type { Vertex } from "../graph/vertex.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -25,7 +27,8 @@ import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
 import { checkSurvivors, retainSurvivorProviders } from "../walk/apply/check-survivors.js";
-import { Decisions } from "../walk/apply/decisions.js";
+import { applyScheduled } from "../walk/apply/conditional/apply-conditional.js";
+import { Schedule } from "../walk/apply/conditional/schedule.js";
 import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
@@ -45,8 +48,7 @@ export function apply(context: OperationContext, request: ApplyRequest): Promise
     const working = new WorkingState(start);
     restoreUnstorableOutputs(working, request.plan);
     await applyTo(working, { context, request, providers, start }, diags);
-    // A postponed destruction reports to every change that has waited for it.
-    return { state: working.snapshot(), diagnostics: [...new Set(diags.items)] };
+    return { state: working.snapshot(), diagnostics: diags.items };
   });
 }
 
@@ -108,7 +110,6 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     working,
     invocationsOf: indexInvocations(plan.invocations),
     instanceActions,
-    decisions: new Decisions(graph.vertices, { config, schemas, dialect, plan, facts }),
     tally,
     doubted: new Set(plan.doubtedObjects?.map(formatObject)),
     destroyed: [],
@@ -133,22 +134,26 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
   // These providers are also used outside the vertices that count as their uses.
-  for (const { provider, isConditional } of plan.changes) if (isConditional === true) providers.retain(provider);
+  for (const { provider, condition } of plan.changes) if (condition !== undefined) providers.retain(provider);
   for (const provider of doubtingProviders(plan)) providers.retain(provider);
   retainSurvivorProviders(run);
   reportGeneratedImports(plan, context);
+  const schedule = hasConditionalChanges(plan) ? new Schedule(graph, run, diags) : undefined;
+  const execute = (vertex: Vertex) => (schedule ? applyScheduled(vertex, schedule, run) : applyVertex(vertex, run));
   await walk(
     graph,
     {
       name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
       releasesProviders: request.inspect === undefined,
       run,
-      execute: (vertex) => (isChange(vertex) ? act(vertex, run, request) : applyVertex(vertex, run)),
+      execute: (vertex) => (isChange(vertex) ? count(vertex, execute(vertex), run, request) : execute(vertex)),
+      holdsVerticesBack: schedule !== undefined,
       record: run.record,
       signal: stop,
     },
     diags,
   );
+  await schedule?.close();
   await settleDoubtedObjects(run, diags);
   await checkSurvivors(run, diags);
   await request.inspect?.(inspectionOf(run), diags.items);
@@ -193,8 +198,13 @@ function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   );
 }
 
-async function act(vertex: ChangeStep, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
-  const findings = await applyVertex(vertex, run);
+async function count(
+  vertex: ChangeStep,
+  step: Findings | Promise<Findings>,
+  run: ApplyRun,
+  { onChangeEnd }: ApplyRequest,
+): Promise<Findings> {
+  const findings = await step;
   run.tally.end(vertex, findings);
   onChangeEnd?.();
   return findings;

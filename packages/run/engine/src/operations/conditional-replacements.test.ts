@@ -38,7 +38,7 @@ async function change(source, { zone = "1", failing = [], request = {}, between 
     const left = [...next.changes.filter(hasEffect), ...next.outputChanges.filter(({ action }) => action !== "no-op")];
     expect(left.map((each) => each.name ?? formatAbsResourceInstance(each.address))).toEqual([]);
   }
-  const conditional = planned.changes.filter((each) => each.isConditional);
+  const conditional = planned.changes.filter((each) => each.condition);
   return {
     log,
     decisions,
@@ -123,6 +123,12 @@ describe("a conditional replacement", () => {
       "update site, destroy a, create a",
     ],
     [
+      "keeps an object whose provisioner runs again for its own reason",
+      object("a", zone) + object("b", '"v$V-${test_object.a.id}"', 'provisioner "local-exec" { command = "x" }'),
+      "1",
+      "destroy b, update site, create b, x",
+    ],
+    [
       "keeps the child of one instance",
       object("a", zone, "count = 2") + object("b", "test_object.a[1].id"),
       "1",
@@ -159,7 +165,7 @@ describe("a conditional replacement", () => {
 
   test("replaces an object that has vanished since the plan", async () => {
     const result = await change(object("a", zone), { between: (cloud) => cloud.objects.delete("id2") });
-    expect(result).toMatchObject({ log: "update site, destroy a, create a", decisions: ["replace a"] });
+    expect(result).toMatchObject({ log: "update site, create a", decisions: ["replace a"] });
   });
 
   test("destroys nothing if the values never become known", async () => {
@@ -180,6 +186,98 @@ describe("a conditional replacement", () => {
   });
 });
 
+/** Unknown in the plan, and empty after every apply. */
+const nothing = '${test_object.site.result.version == "" ? "?" : ""}';
+const named = (label, name, rest = "") => `\nresource "test_object" "${label}" {\nname = "${name}"\n${rest}\n}\n`;
+const afterSite = "depends_on = [test_object.site]";
+const added = (label, name) => named(label, name, `count = $V - 1\n${afterSite}`);
+
+describe("Terraform's other orders", () => {
+  test.for([
+    ["a creation waits for the destruction", object("a", zone) + added("n", "n"), "2", /destroy a, .*create n/],
+    [
+      "an update waits for it",
+      object("a", zone) + named("u", "u", `value = $V\n${afterSite}`),
+      "2",
+      /destroy a, .*update u/,
+    ],
+    [
+      "no successor precedes a neighbour's destruction",
+      object("a", zone, "count = 60"),
+      "2",
+      /^update site(, destroy a){60}(, create a){60}$/,
+    ],
+    [
+      "an awaited creation goes first",
+      added("n", "n") + object("a", zone, "depends_on = [test_object.n]"),
+      "1",
+      /^update site, create n$/,
+    ],
+    [
+      "an awaited creation does not take the name of a present object",
+      added("n", `a1${nothing}`) +
+        named("a", `\${${zone} == "1" ? "a1" : "a2"}`, `fixed = ${zone}\ndepends_on = [test_object.n]`),
+      "2",
+      /^update site, destroy a1, create a1, create a2$/,
+    ],
+    [
+      "a child goes before its parent is renamed, and its sibling stays",
+      named("p", `p\${${zone}}`) +
+        object("a", '"db/${test_object.p.name}"') +
+        object("b", `"\${test_object.p.id}${nothing}"`),
+      "2",
+      /^update site, destroy a, update p2, create a$/,
+    ],
+    [
+      "an object goes before the update of the value that forces it",
+      named("p", "p", `secret = ${zone}`) + object("a", "test_object.p.secret"),
+      "2",
+      /^update site, destroy a, update p, create a$/,
+    ],
+    [
+      "objects do not swap names in place",
+      named("a", `\${(count.index + ${zone}) % 2}`, `count = 2\nfixed = "x${nothing}"`),
+      "2",
+      /^update site, destroy \d, destroy \d, create \d, create \d$/,
+    ],
+  ])("%s", async ([, source, zone, log]) => {
+    expect(await change(source, { zone })).toMatchObject({ log: expect.stringMatching(log), errors: [] });
+  });
+
+  test("skips what waits for a destruction that fails", async () => {
+    const result = await change(object("a", zone) + added("n", "n"), { zone: "2", failing: ["destroy a"] });
+    expect(result).toMatchObject({ log: "update site, destroy a", errors: ["Destruction failed"] });
+  });
+
+  test("destroys nothing for lack of a decision", async () => {
+    const source =
+      named("u", "u", `value = $V\n${afterSite}`) + object("a", zone, "depends_on = [test_object.u]") + added("n", "n");
+    const result = await change(source, { failing: ["update u"] });
+    expect(result).toMatchObject({ log: "update site, update u", errors: ["Update failed"] });
+  });
+});
+
+describe("a suffix and the object that is created first under it", () => {
+  const suffix = object("s", `"x${nothing}"`);
+  const worker = (id, fixed, rest = "") => named("w", `w-\${${id}}`, `fixed = ${fixed}\n${createFirst}\n${rest}`);
+  const inModule = {
+    "main.tf": `${suffix}module "m" {\nsource = "./m"\nid = test_object.s.id\nzone = ${zone}\ndepends_on = [test_object.s]\n}`,
+    "m/main.tf": `variable "id" {}\nvariable "zone" {}${worker("var.id", "var.zone")}`,
+  };
+
+  test.for([
+    ["1", "update site"],
+    ["2", "update site, create s, create w-id4, destroy w-id2, destroy s"],
+  ])("are decided together, in zone %s", async ([value, log]) => {
+    for (const source of [suffix + worker("test_object.s.id", zone), inModule])
+      expect(await change(source, { zone: value })).toMatchObject({ log, conditional: "s w", errors: [] });
+  });
+
+  test("are both certain if the object is", async () => {
+    expect(await change(suffix + worker("test_object.s.id", '"$V"'))).toMatchObject({ conditional: "", errors: [] });
+  });
+});
+
 describe("a replacement is not conditional", () => {
   test.for([
     ["if it is turned off", object("a", zone), { conditionalReplacements: false }],
@@ -197,6 +295,11 @@ describe("a replacement is not conditional", () => {
       "if the value comes from a new object",
       object("p", '"p"', "count = $V - 1") + object("a", 'join("", test_object.p[*].id)', `value = ${zone}`),
     ],
+    [
+      "if it alone makes a provisioner run",
+      object("a", zone) + object("seed", "test_object.a.id", 'provisioner "local-exec" { command = "x" }'),
+    ],
+    ["if its parent gets a known new name", named("p", "p$V") + object("a", zone, "value = test_object.p.name")],
     ["if that of its parent is not", chain, { forceReplace: ["test_object.a"] }],
   ])("%s", async ([, source, request]) => {
     const result = await change(source, { request });

@@ -281,10 +281,13 @@ function markConditionalChanges({ vertices }: Graph<ConfigVertex>, run: PlanRun,
   if (request.mode !== "normal") return;
   const doubted = new Set(results.doubtedObjects.map(formatObject));
   if (doubted.size > 0)
-    results.markConditional((each) => each.change.action === "create" && doubted.has(formatObject(each)));
+    results.markConditional(
+      "objectIsGone",
+      (each) => each.change.action === "create" && doubted.has(formatObject(each)),
+    );
   if (request.conditionalReplacements === false) return;
   const replacements = conditionalReplacements(vertices, run);
-  if (replacements.size > 0) results.markConditional((each) => replacements.has(each));
+  if (replacements.size > 0) results.markConditional("valuesChange", (each) => replacements.has(each));
 }
 
 /** Warnings for the patterns and `-replace` addresses that match nothing. */

@@ -97,7 +97,7 @@ async function priorObject(
   { planned, stored }: ApplyTask,
   diags: DiagnosticSink,
 ): Promise<{ readonly object: DecodedObject | undefined } | undefined> {
-  if (stored === undefined || isReplace(planned.change.action)) return { object: undefined };
+  if (stored === undefined || planned.change.action !== "update") return { object: undefined };
   const object = await readStored(instance, stored, diags);
   return object && { object: { ...object, value: concealedLike(object.value, planned.change.before) } };
 }

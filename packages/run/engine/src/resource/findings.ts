@@ -13,6 +13,8 @@ import type { OpenedObject } from "./ephemeral/open-objects.js";
 export interface Findings {
   readonly diagnostics: readonly Diagnostic[];
   readonly effects: readonly Effect[];
+  /** The vertex has done nothing because of an error elsewhere, so its dependents are skipped too. */
+  readonly isSkipped?: boolean;
 }
 
 /** A change to the walk's shared data, returned by an executor and recorded by the walk. */

@@ -18,6 +18,8 @@ export interface Walk<V extends Vertex> {
   readonly record: (effect: Effect) => void;
   /** Nothing needs the providers after this walk, so each is closed after its last use. */
   readonly releasesProviders?: boolean;
+  /** `execute` may wait for vertices that have not started, so any number must be able to start. */
+  readonly holdsVerticesBack?: boolean;
   /** Called when a vertex has failed, before its dependents are skipped. */
   readonly onFailure?: (() => void) | undefined;
   /** Ends the walk early in place of the context's signal. */
@@ -40,11 +42,11 @@ function verticesAtOnce({ parallelism, limits = [] }: Run["context"]): number {
 export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, diags: DiagnosticSink): Promise<void> {
   const log = openWalkLog(walking.name, graph, walking.run.context);
   const report = (diagnostic: Diagnostic) => diags.add(diagnostic);
-  const conclude = (vertex: V, { diagnostics, effects }: Findings) => {
+  const conclude = (vertex: V, { diagnostics, effects, isSkipped }: Findings) => {
     diagnostics.forEach(report);
     effects.forEach(walking.record);
     log?.end(vertex, diagnostics);
-    if (!hasErrors(diagnostics)) return "done";
+    if (!hasErrors(diagnostics) && isSkipped !== true) return "done";
     walking.onFailure?.();
     return "failed";
   };
@@ -62,7 +64,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     },
     ...(log && { onSkip: log.skip }),
     ...(walking.releasesProviders === true && { onSettled: releaseProviders(graph, walking.run) }),
-    atOnce: verticesAtOnce(context),
+    atOnce: walking.holdsVerticesBack === true ? Number.POSITIVE_INFINITY : verticesAtOnce(context),
     ...(signal && { signal }),
   };
   const name = walking.name.replace(/^walk/, "Walk ");

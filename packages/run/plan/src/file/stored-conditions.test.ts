@@ -4,11 +4,15 @@ import { conditionEntries, readConditions } from "./stored-conditions.js";
 
 const address = parseAbsResourceInstance('module.m["a b"].x_y.z[0]');
 
-it("stores conditional changes and doubted objects", () => {
+it.for([
+  ["create", "objectIsGone"],
+  ["delete-then-create", "valuesChange"],
+])("stores a conditional %s and doubted objects", ([action, condition]) => {
+  const change = { action };
   const deposed = { address, deposedKey: "01234567" };
-  const plan = { changes: [{ address, isConditional: true }, deposed], doubtedObjects: [{ address }, deposed] };
+  const plan = { changes: [{ address, change, condition }, deposed], doubtedObjects: [{ address }, deposed] };
   const entries = new Map(conditionEntries(plan).map(({ name, content }) => [name, content]));
-  expect(readConditions(entries, { changes: [{ address }, deposed] })).toEqual(plan);
+  expect(readConditions(entries, { changes: [{ address, change }, deposed] })).toEqual(plan);
 });
 
 it("adds no entry to a plan without either", () => {

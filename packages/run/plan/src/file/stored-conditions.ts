@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
 import { isRecord } from "@landform/diagnostics";
 import { formatObject } from "../doubted-objects.js";
-import type { DoubtedObject, Plan } from "../plan.js";
+import type { Action, ChangeCondition, DoubtedObject, Plan } from "../plan.js";
 import type { ArchiveEntry } from "./archive.js";
 import { parsed } from "./plan-notes.js";
 import type { StoredPlan } from "./stored-plan.js";
@@ -11,7 +11,7 @@ const version = 1;
 
 /** What the apply decides by itself. No entry if there is nothing. The other tools ignore it, and make every change. */
 export function conditionEntries({ changes, doubtedObjects = [] }: Plan): readonly ArchiveEntry[] {
-  const conditional = changes.filter(({ isConditional }) => isConditional).map(formatObject);
+  const conditional = changes.filter(({ condition }) => condition !== undefined).map(formatObject);
   if (conditional.length + doubtedObjects.length === 0) return [];
   const doubted = doubtedObjects.map(({ address, deposedKey }) => ({
     address: formatAbsResourceInstance(address),
@@ -34,9 +34,15 @@ export function readConditions(
   const doubtedObjects = entry.doubted.map(decodeObject);
   if (!doubtedObjects.every((object) => object !== undefined)) return undefined;
   return {
-    changes: changes.map((each) => (conditional.has(formatObject(each)) ? { ...each, isConditional: true } : each)),
+    changes: changes.map((each) =>
+      conditional.has(formatObject(each)) ? { ...each, condition: conditionOf(each.change.action) } : each,
+    ),
     ...(doubtedObjects.length > 0 && { doubtedObjects }),
   };
+}
+
+function conditionOf(action: Action): ChangeCondition {
+  return action === "create" ? "objectIsGone" : "valuesChange";
 }
 
 function decodeObject(json: unknown): DoubtedObject | undefined {

@@ -3,7 +3,15 @@ import type { Path, PathMarks, Value } from "@landform/cty";
 import type { CheckResult } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";
 import type { LifecycleRule } from "../lifecycle-rule.js";
-import type { Action, ActionReason, DeferredChange, DoubtedObject, PlanMode, RelevantAttribute } from "../plan.js";
+import type {
+  Action,
+  ActionReason,
+  ChangeCondition,
+  DeferredChange,
+  DoubtedObject,
+  PlanMode,
+  RelevantAttribute,
+} from "../plan.js";
 import type { VariableSource } from "../variable-source.js";
 
 /**
@@ -47,7 +55,7 @@ export interface StoredResourceChange {
   readonly change: StoredChange;
   readonly reason?: ActionReason;
   readonly requiredReplace: readonly Path[];
-  readonly isConditional?: boolean;
+  readonly condition?: ChangeCondition;
   readonly private: Uint8Array;
 }
 

@@ -19,20 +19,20 @@ export function connectConditional(draft: GraphDraft<Vertex>, input: ApplyGraphI
 }
 
 /** For each conditional change, those of the blocks that it depends on, however indirectly. */
-export function conditionalParents(
+function conditionalParents(
   vertices: Iterable<Vertex>,
   { plan, facts }: Pick<ApplyGraphInput, "plan" | "facts">,
 ): ReadonlyMap<ApplyVertex, readonly ChangeGroup[]> {
   if (!hasConditionalChanges(plan)) return new Map();
   const conditional = [...vertices]
     .filter((each) => each.kind === "apply")
-    .filter(({ change }) => change.isConditional);
+    .filter(({ change }) => change.condition !== undefined);
   const groups = new ChangeGroups(conditional, plan.priorState);
   const parentsOf = ({ resource, change }: ApplyVertex): readonly ChangeGroup[] =>
     (facts.get(resource)?.dependencies ?? []).flatMap((block) => groups.find("changed", block, change.address) ?? []);
   return new Map(conditional.map((vertex) => [vertex, parentsOf(vertex)]));
 }
 
-function hasConditionalChanges({ changes }: Plan): boolean {
-  return changes.some(({ isConditional }) => isConditional);
+export function hasConditionalChanges({ changes }: Plan): boolean {
+  return changes.some(({ condition }) => condition !== undefined);
 }

@@ -11,7 +11,6 @@ import type { Effect } from "../../resource/findings.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Run } from "../run.js";
 import type { ChangeTally } from "./change-tally.js";
-import type { Decisions } from "./decisions.js";
 
 /** What the executors of an apply walk share. */
 export interface ApplyRun extends Run {
@@ -31,7 +30,6 @@ export interface ApplyRun extends Run {
   readonly working: WorkingState;
   readonly invocationsOf: InvocationLookup;
   readonly instanceActions: InstanceActions;
-  readonly decisions: Decisions;
   readonly tally: ChangeTally;
   /** The plan's doubted objects, by `formatObject`. */
   readonly doubted: ReadonlySet<string>;

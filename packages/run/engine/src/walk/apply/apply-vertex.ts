@@ -19,11 +19,10 @@ import { invokeAfterChange } from "../invocations/invoke-instance-actions.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { evaluateUnchecked } from "../plan/plan-destroy-vertex.js";
 import { recordValue } from "../walk.js";
-import { applyConditional } from "./apply-conditional.js";
 import { applyInstance } from "./apply-instance.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
-import { destroyDoubted } from "./doubted-objects.js";
+import { configureAndLook, destroyDoubted } from "./doubted-objects.js";
 import { expandPlanned } from "./expand-planned.js";
 import { forgetInstance } from "./forget-instance.js";
 import { onlyIfStorable } from "./storable-outputs.js";
@@ -46,7 +45,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "moduleCall":
       return expandModuleCall(vertex, run);
     case "provider":
-      return configureProvider(vertex, run);
+      return run.doubted.size === 0 ? configureProvider(vertex, run) : configureAndLook(vertex, run);
     case "expansion":
       return expandPlanned(vertex, run);
     case "actionBlock":
@@ -59,9 +58,9 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "check":
       return evaluateCheck(vertex, run, { hasFailed: (config, address) => run.checks.hasFailed(config, address) });
     case "apply":
-      return vertex.change.isConditional === true ? applyConditional(vertex, run) : applyInstance(vertex, run);
+      return applyInstance(vertex, run);
     case "destroy":
-      return destroyOrPostpone(vertex, run);
+      return destroy(vertex, run);
     case "forget":
       return forgetInstance(vertex, run);
     case "resource":
@@ -80,13 +79,8 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
   }
 }
 
-function destroyOrPostpone(vertex: DestroyVertex, run: ApplyRun): Findings | Promise<Findings> {
-  const { change } = vertex;
-  if (change.isConditional === true && change.change.action === "delete-then-create") {
-    run.decisions.postpone(vertex);
-    return nothingFound;
-  }
-  const isDoubted = run.doubted.size > 0 && run.doubted.has(formatObject(change));
+function destroy(vertex: DestroyVertex, run: ApplyRun): Findings | Promise<Findings> {
+  const isDoubted = run.doubted.size > 0 && run.doubted.has(formatObject(vertex.change));
   return isDoubted ? destroyDoubted(vertex, run) : destroyInstance(vertex, run);
 }
 

@@ -1,4 +1,4 @@
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import { groupBy, hasErrors } from "@landform/diagnostics";
 import { formatObject, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { ProviderOperation, WorkingState } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, ForgetVertex, Vertex } from "../../graph/vertex.js";
@@ -19,7 +19,6 @@ export class ChangeTally {
   readonly #lost = new Set<string>();
   readonly #made = new Set<ResourceInstanceChange>();
   readonly #failed = new Set<ResourceInstanceChange>();
-  readonly #postponedErrors = new Set<Diagnostic>();
 
   constructor(vertices: readonly Vertex[], working: WorkingState) {
     this.#vertices = vertices;
@@ -34,16 +33,9 @@ export class ChangeTally {
 
   end(vertex: ChangeStep, { diagnostics, effects }: Findings): void {
     this.#running.delete(objectAt(vertex));
-    if (diagnostics.some((each) => each.severity === "error" && !this.#postponedErrors.has(each)))
-      this.#failed.add(vertex.change);
+    if (hasErrors(diagnostics)) this.#failed.add(vertex.change);
     // An update that proves empty calls no provider, but it has a value too. A step that an interrupt prevents has none.
     else if (effects.some(({ kind }) => kind === "instanceValue")) this.#made.add(vertex.change);
-  }
-
-  /** The changes that have waited for a postponed destruction repeat its errors, but have not failed themselves. */
-  endPostponed(vertex: ChangeStep, findings: Findings): void {
-    this.end(vertex, findings);
-    for (const diagnostic of findings.diagnostics) this.#postponedErrors.add(diagnostic);
   }
 
   /** Record an object that is still declared, and that the deletion of another has removed. */

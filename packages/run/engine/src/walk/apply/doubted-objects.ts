@@ -1,16 +1,39 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  type DiagnosticSink,
+  hasErrors,
+  type SourceRange,
+} from "@landform/diagnostics";
 import { type DoubtedObject, formatObject } from "@landform/plan";
 import { errorAt } from "../../diagnostics.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import type { DestroyVertex } from "../../graph/vertex.js";
+import type { DestroyVertex, ProviderVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
 import { managerOf } from "../../resource/manager-of.js";
 import { readAgain } from "../../resource/read-again.js";
+import { configureProvider } from "../configure-provider.js";
 import { instanceBlock } from "../instance-block.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
+
+/**
+ * Configure a provider, and look for its doubted objects before it changes anything. Later, a read by name could find
+ * another block's new object, or the empty settings of a parent that was made again.
+ */
+export async function configureAndLook(vertex: ProviderVertex, run: ApplyRun): Promise<Findings> {
+  const { diagnostics, effects } = await run.providerFunctions.settle(() => configureProvider(vertex, run));
+  for (const effect of effects) run.record(effect);
+  const own = (run.plan.doubtedObjects ?? []).filter(({ address }) => {
+    const provider = run.working.getResource(address)?.provider;
+    return provider !== undefined && formatAbsProviderConfig(provider) === formatAbsProviderConfig(vertex.address);
+  });
+  // The service may not be ready yet. An object that stays in the state is read again, and errors count then.
+  if (!hasErrors(diagnostics)) await Promise.all(own.map((object) => lookFor(object, run, new DiagnosticList())));
+  return { diagnostics, effects: [] };
+}
 
 /** Read again the doubted objects that no change has dealt with. Only those that are really gone leave the state. */
 export async function settleDoubtedObjects(run: ApplyRun, diags: DiagnosticSink): Promise<void> {

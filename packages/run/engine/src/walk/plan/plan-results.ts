@@ -97,10 +97,11 @@ export class PlanResults {
   }
 
   /** Leave it to the apply whether these changes are needed. */
-  markConditional(isConditional: (change: ResourceInstanceChange) => boolean): void {
-    this.#changes = this.#changes.map((change) =>
-      isConditional(change) ? { ...change, isConditional: true } : change,
-    );
+  markConditional(
+    condition: Required<ResourceInstanceChange>["condition"],
+    isConditional: (change: ResourceInstanceChange) => boolean,
+  ): void {
+    this.#changes = this.#changes.map((change) => (isConditional(change) ? { ...change, condition } : change));
   }
 
   /** When everything goes away: plan nothing for these resources (by `formatAbsResource`). */

@@ -1,0 +1,61 @@
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { ApplyGraphInput } from "../../../graph/apply-graph-input.js";
+import { objectBefore } from "../../../graph/ordering/object-before.js";
+import type { Sources } from "../../../graph/value-sources.js";
+import { type ApplyVertex, isConfigVertex, type ResourceVertex, type Vertex } from "../../../graph/vertex.js";
+import { blocksIn, ChangedBlocks } from "../../conditional/changed-blocks.js";
+import { Obstacles } from "../../conditional/obstacles.js";
+import { Ties } from "../../conditional/ties.js";
+
+type Change = ResourceInstanceChange;
+
+/** What an apply has decided about its conditional changes. */
+export class Decisions {
+  readonly replacements: ReadonlySet<Change>;
+  readonly ties: Ties;
+  readonly obstacles: Obstacles;
+  readonly #blocks: ChangedBlocks;
+  readonly #staying = new Set<Change>();
+  readonly #onReplace: (change: Change) => void;
+  #uses: Sources | undefined;
+
+  /** `onReplace` is called once for each conditional replacement that proves necessary. */
+  constructor(vertices: readonly Vertex[], input: ApplyGraphInput, onReplace: (change: Change) => void) {
+    const { changes, previousRunState } = input.plan;
+    this.replacements = new Set(changes.filter(({ condition }) => condition === "valuesChange"));
+    this.#blocks = new ChangedBlocks(changes, vertices.filter(isConfigVertex), input);
+    this.ties = new Ties(this.replacements, this.#blocks, (change) => objectBefore(previousRunState, change));
+    this.obstacles = new Obstacles(this.replacements, this.#blocks);
+    this.#onReplace = onReplace;
+    // A plan that release 0.6 has saved marks more replacements than are safe to skip.
+    for (const change of this.replacements) if (this.ties.certain.has(change)) onReplace(change);
+  }
+
+  isOpen(change: Change): boolean {
+    return change.condition !== undefined && !this.ties.certain.has(change) && !this.#staying.has(change);
+  }
+
+  keep(change: Change): void {
+    this.#staying.add(change);
+  }
+
+  /** Make `changes` as planned, and all that are tied to them. False if all were decided before. */
+  confirm(changes: readonly Change[]): boolean {
+    const open = changes.filter((change) => this.isOpen(change));
+    for (const change of this.ties.makeCertain(open, (each) => !this.isOpen(each)))
+      if (this.replacements.has(change)) this.#onReplace(change);
+    return open.length > 0;
+  }
+
+  blocksReadBy(change: Change): readonly ResourceVertex[] {
+    return blocksIn(this.#blocks.allSourcesOf(change));
+  }
+
+  /** Whether anything may read this attribute of the block's objects. */
+  isUsed({ resource }: ApplyVertex, attribute: string): boolean {
+    if (resource.config.postconditions.length > 0) return true;
+    this.#uses ??= this.#blocks.sources.ofEverything();
+    const used = this.#uses.attributes.get(resource);
+    return used !== undefined && (used.has(attribute) || used.has(undefined));
+  }
+}

@@ -1,0 +1,58 @@
+import { asString, attributeStep, formatPath, type Path, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import { attributeAtPath, type BlockSchema } from "@landform/schema";
+import { valueAt } from "../../resource/value-at.js";
+
+export interface ArgumentText {
+  readonly path: Path;
+  readonly text: string;
+}
+
+/** The known strings in an object's arguments. Maps are left out, because tags and labels identify nothing. */
+export function argumentTexts(object: Value, schema: BlockSchema): readonly ArgumentText[] {
+  const texts: ArgumentText[] = [];
+  walkValue(unmarked(object), (path, value) => {
+    const attribute = attributeAtPath(schema, path);
+    const isResult = attribute !== undefined && attribute.required !== true && attribute.optional !== true;
+    if (isResult || formatPath(path) === ".id" || value.type.kind === "map") return false;
+    const text = textOf(value);
+    if (text !== undefined && text !== "") texts.push({ path, text });
+    return true;
+  });
+  return texts;
+}
+
+const nameArguments = [".name", ".filename"];
+const identifiers = ["id", "arn", "self_link"];
+
+/** The arguments by which a service knows an object: `name`, and those with which its ID ends, such as a bucket's `bucket`. */
+export function namesOf(object: Value, schema: BlockSchema): readonly ArgumentText[] {
+  const ids = identifiers.flatMap((name) => attributeText(object, name) ?? []).map(delimited);
+  return argumentTexts(object, schema).filter(
+    ({ path, text }) => nameArguments.includes(formatPath(path)) || ids.some((id) => id.endsWith(delimited(text))),
+  );
+}
+
+/** Whether the ID of `object` is only its arguments in `config`, joined. A service cannot have two such objects. */
+export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): boolean {
+  const id = attributeText(object, "id");
+  if (id === undefined) return false;
+  const longestFirst = argumentTexts(config, schema).toSorted((one, other) => other.text.length - one.text.length);
+  const rest = longestFirst.reduce((left, { text }) => left.replace(text, " "), id);
+  return rest !== id && !/[\p{L}\p{N}]/u.test(rest);
+}
+
+/** Turns `db.shop` into `/db/shop/`, so that a search finds `shop` in it, but not in `shop-logs`. */
+export function delimited(text: string): string {
+  return `/${text.replace(/[.:,|@]/g, "/")}/`;
+}
+
+export const unmarked = memoize((value: Value): Value => withoutMarksDeep(value).value);
+
+export function textOf(value: Value | undefined): string | undefined {
+  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
+}
+
+function attributeText(object: Value, name: string): string | undefined {
+  return textOf(valueAt(unmarked(object), [attributeStep(name)]));
+}

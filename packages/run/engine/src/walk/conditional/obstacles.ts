@@ -1,0 +1,101 @@
+import { type Path, type Value, valuesEqual } from "@landform/cty";
+import { groupBy, memoize } from "@landform/diagnostics";
+import type { ResourceInstanceChange } from "@landform/plan";
+import { valueAt } from "../../resource/value-at.js";
+import { blockNameOf, type ChangedBlocks } from "./changed-blocks.js";
+import { type ArgumentText, argumentTexts, delimited, namesOf, textOf, unmarked } from "./object-names.js";
+
+type Change = ResourceInstanceChange;
+
+/**
+ * Finds the old objects of conditional replacements that are in the way of another change. Each method takes the new `values`
+ * of that change: the planned ones while planning, and the final ones while applying.
+ */
+export class Obstacles {
+  readonly #blocks: ChangedBlocks;
+  readonly #oldObjects: readonly Change[];
+  readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
+  readonly #changesByType: ReadonlyMap<string, readonly Change[]>;
+  readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
+  readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
+  readonly #searchTextOf = memoize((each: Change) =>
+    this.#textsOf(each)
+      .map(({ text }) => delimited(text))
+      .join(" "),
+  );
+
+  constructor(replacements: Iterable<Change>, blocks: ChangedBlocks) {
+    this.#blocks = blocks;
+    this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
+    this.#oldByType = groupBy(this.#oldObjects, typeOf);
+    this.#changesByType = groupBy(blocks.changes, typeOf);
+  }
+
+  /** The old objects whose name or place the object of `change` takes. */
+  ofCreation(change: Change, values: Value): readonly Change[] {
+    const takesPlaceOf = (old: Change): boolean => {
+      const isTaken = (path: Path): boolean => equalAt(path, old.change.before, values) === true;
+      const names = this.#namesOf(old).map(({ path }) => path);
+      if (!names.every(isTaken)) return false;
+      // What the old object surely passes on to its own successor cannot be unique.
+      return old.requiredReplace.some(isTaken) || names.some((path) => mayChangeAt(path, old));
+    };
+    return (this.#oldByType.get(typeOf(change)) ?? []).filter((old) => old !== change && takesPlaceOf(old));
+  }
+
+  /**
+   * The old dependents that have the name which an update gives up, or whose replacement it forces.
+   * After the update, a provider might not find them any more.
+   */
+  ofUpdate(change: Change, values: Value): readonly Change[] {
+    const given = this.#textsOf(change).filter((text) => isChangedIn(values, text));
+    if (given.length === 0) return [];
+    const names = this.#namesOf(change).filter((name) => isChangedIn(values, name));
+    const isAffected = (old: Change): boolean =>
+      names.some(({ text }) => this.#searchTextOf(old).includes(delimited(text))) ||
+      given.some((text) => this.#isForcedBy(old, change, text));
+    const dependents = this.#oldObjects.filter(
+      (old) => isAffected(old) && this.#blocks.dependenciesOf(old).includes(blockNameOf(change)),
+    );
+    return names.length === 0 ? dependents : [...dependents, ...this.ofCreation(change, values)];
+  }
+
+  /** Whether an object that stayed would be renamed, while names may pass between the objects of its type, as in a shifted list. */
+  exchangesName(change: Change, values: Value): boolean {
+    const others = this.#changesByType.get(typeOf(change)) ?? [];
+    return this.#namesOf(change).some((name) => {
+      const exchanges = (other: Change): boolean =>
+        equalAt(name.path, other.change.before, values) === true ||
+        (mayChangeAt(name.path, other) && equalAt(name.path, other.change.after, change.change.before) !== false);
+      return isChangedIn(values, name) && others.some((other) => other !== change && exchanges(other));
+    });
+  }
+
+  #isForcedBy(old: Change, source: Change, { path: [step, ...rest], text }: ArgumentText): boolean {
+    const block = this.#blocks.blockOf(source);
+    if (block === undefined || step?.kind !== "attribute" || rest.length > 0) return false;
+    return (
+      old.requiredReplace.some((path) => textOf(valueAt(unmarked(old.change.before), path)) === text) &&
+      this.#blocks.forcingSourcesOf(old).some(({ attributes }) => attributes.get(block)?.has(step.name))
+    );
+  }
+}
+
+/** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
+function typeOf({ address: { resource } }: Change): string {
+  return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
+}
+
+/** Undefined if an unknown value decides. */
+function equalAt(path: Path, one: Value, other: Value): boolean | undefined {
+  const [first, second] = [valueAt(unmarked(one), path), valueAt(unmarked(other), path)];
+  return first !== undefined && second !== undefined && valuesEqual(first, second);
+}
+
+function mayChangeAt(path: Path, { change }: Change): boolean {
+  return equalAt(path, change.before, change.after) !== true;
+}
+
+function isChangedIn(values: Value, { path, text }: ArgumentText): boolean {
+  return (textOf(valueAt(unmarked(values), path)) ?? text) !== text;
+}
