@@ -75,6 +75,7 @@ const base64 = /^[\w+/]{16,}={0,2}$/;
 const furtherForms = Object.values({
   awsAccessKey: /\b(?:AKIA|ASIA)[A-Z\d]{16}\b/,
   gitLabToken: /\bgl[a-z]{1,4}t-[\w-]{20}/,
+  onePasswordKey: /\bA3-[A-Z\d]{6}-[A-Z\d-]{29,30}\b/,
   httpAuthorization: /^(?:Basic|Bearer) [\w.+/=-]{16,}$/,
   curlWithPassword: /\bcurl\b.{0,200} (?:-u ?|--user[ =])["']?[^\s:]+:[^\s$]/,
 });

@@ -83,7 +83,12 @@ export function causeText({ text, steps = [] }: CauseStep): string {
 
 /** The first of a group stands out. */
 export function outsideText({ text, leaves, sources }: OutsideCause, index: number): string {
-  return `${index === 0 ? `**${text}**` : text}${leafList(leaves, code)}${sources.length === 0 ? "" : ` (${sourceList(sources)})`}`;
+  return `${index === 0 ? `**${text}**` : text}${leafSpans(leaves)}${sources.length === 0 ? "" : ` (${sourceList(sources)})`}`;
+}
+
+/** A comment has room for more changes than a line of the terminal. */
+export function leafSpans(leaves: readonly string[]): string {
+  return leafList(leaves, code, 10);
 }
 
 export function sourceList(steps: readonly CauseStep[]): string {
@@ -97,7 +102,7 @@ function groupParts(group: ChangeGroup, statesSources: boolean): readonly Summar
   const rank = leadsToDestruction(group) ? ranks.destructive : outside.length > 0 ? ranks.warning : ranks.other;
   const indent = (line: string): string => (sources.length === 0 ? line : `  ${line}`);
   const own = [
-    `- ${name}${leafList(leaves, code)}`,
+    `- ${name}${leafSpans(leaves)}`,
     ...[...outside.map(outsideText), ...causes.map(causeText)].map((reason) => `  - ${reason}`),
     ...(consequences.length === 0 ? [] : [`  - ${consequencesTitle(group)}:`]),
   ].map(indent);

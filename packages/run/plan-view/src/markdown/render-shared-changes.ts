@@ -5,9 +5,9 @@ import { type ReviewItem, reviewItems } from "../review/review-items.js";
 import { changeKey } from "../review/shared-changes.js";
 import { counted } from "../review/totals.js";
 import { type ChangeGroup, countItems, groupChanges, withConsequences } from "../summary/group-changes.js";
-import { firstFew, groupName, instanceNames, leafList, summarize, urgencyOf } from "../summary/summarize.js";
+import { firstFew, groupName, instanceNames, summarize, urgencyOf } from "../summary/summarize.js";
 import { type Fold, fitMarkdown, ranks, type SummaryPart } from "./fit-markdown.js";
-import { causeText, findingText, outsideText, sourceList } from "./markdown-summary.js";
+import { causeText, findingText, leafSpans, outsideText, sourceList } from "./markdown-summary.js";
 import { code, codeTag, diffSyntax, prose } from "./markdown-text.js";
 
 /**
@@ -96,7 +96,7 @@ function destructionsOf(details: PlanDetails) {
           group === first
             ? [
                 ...group.causes.map(causeText),
-                ...(group.leaves.length === 0 ? [] : [`changes${leafList(group.leaves, code)}`]),
+                ...(group.leaves.length === 0 ? [] : [`changes${leafSpans(group.leaves)}`]),
               ]
             : [`follows from ${groupName(first, code)}`, ...group.ownCauses.map((cause) => `also for ${code(cause)}`)],
       })),
@@ -143,7 +143,7 @@ function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
     groupBy(shown, ({ things: [{ sources }] }) => sources),
     ([sources, members]) => {
       const updates = members.map(
-        ({ names, things: [{ name, leaves }] }) => `- ${name} in ${nameList(names)}${leafList(leaves, code)}`,
+        ({ names, things: [{ name, leaves }] }) => `- ${name} in ${nameList(names)}${leafSpans(leaves)}`,
       );
       return sources === "" ? updates.join("\n") : [`- ${sources}`, ...updates].join("\n  ");
     },

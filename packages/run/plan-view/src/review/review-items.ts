@@ -11,6 +11,7 @@ import { smallestDiff } from "../smallest/smallest-diff.js";
 import type { CauseStep } from "./cause-step.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
 import type { PlanDetails } from "./review.js";
+import { screenCauses } from "./screen-causes.js";
 
 /** One thing in a plan to review. Its text has no control characters. The costly parts are computed on demand. */
 export interface ReviewItem {
@@ -38,7 +39,7 @@ export interface ReviewItem {
 export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[] => {
   const { document, dialect } = details;
   const options = { ...details, style: plain, diff: diffOptions({ dialect }), showSensitive: false };
-  const causesOf = memoize(details.causesOf);
+  const causesOf = memoize((change: ResourceChangeDocument) => screenCauses(details.causesOf(change), change.change));
   const items = [
     ...(document.resource_changes ?? []).filter(isShown).map((change) => ({
       ...objectItem(kindOf(change), change, options),
@@ -95,7 +96,7 @@ function outputItem(name: string, change: ChangeDocument, options: ItemOptions):
     diff: () => diffOfOutput(change, options.diff),
     shortDiff: () => smallestDiff(diffOfOutput(change, options.diff)),
     text: (style) => renderOutputChanges({ [name]: change }, { ...options, style }),
-    causes: () => options.outputCausesOf(name),
+    causes: () => screenCauses(options.outputCausesOf(name), change),
   };
 }
 

@@ -61,11 +61,18 @@ function toJson(node: YamlNode | undefined, reading: Reading, depth: number): Js
       return node.items.map(inner);
     case "mapping": {
       const entries = new Map<string, Json>();
-      for (const [key, value] of node.pairs) if (key.kind === "scalar") entries.set(key.text, inner(value));
+      for (const [key, value] of node.pairs) if (key.kind === "scalar") addEntry(entries, key.text, inner(value));
       reading.isLossy ||= entries.size < node.pairs.length;
       return Object.fromEntries(entries);
     }
   }
+}
+
+/** Helm accepts a key twice. The first value is kept under another name, so that no change is lost. */
+function addEntry(entries: Map<string, Json>, key: string, value: Json): void {
+  const earlier = entries.get(key);
+  if (earlier !== undefined) entries.set(`earlier ${key}`, earlier);
+  entries.set(key, value);
 }
 
 const numberLike = /^[-+]?(?:\d[\d_:]*(?:\.\d*)?(?:e[-+]?\d+)?|\.\d+|0[xob][\da-f_]+|\.inf|\.nan)$/i;

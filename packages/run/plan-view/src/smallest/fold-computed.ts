@@ -2,7 +2,7 @@
 import type { BlockSchema } from "@landform/schema";
 import type { DiffNode } from "../diff/diff-node.js";
 import { foldCopy, isCopyOf } from "./fold-copy.js";
-import { changedParts, isBulky, mapParts, partsOf } from "./sides.js";
+import { actionOfParts, changedParts, isBulky, mapParts, partsOf, withParts } from "./sides.js";
 
 /** A read-only attribute that becomes unknown loses its bulky old value, and a copy loses the changes that it repeats. */
 export function foldComputed(block: DiffNode, schema: BlockSchema | undefined): DiffNode {
@@ -11,10 +11,7 @@ export function foldComputed(block: DiffNode, schema: BlockSchema | undefined): 
   return mapParts(block, (part, name) => {
     const [attribute, nested] = [schema.attributes.get(name), schema.blockTypes.get(name)];
     if (part.action === "no-op") return part;
-    if (nested)
-      return mapParts(part, (each) =>
-        each.kind === "unknown" ? { ...each, isComputed: true } : foldComputed(each, nested.block),
-      );
+    if (nested) return foldNested(part, nested.block);
     if (attribute?.computed !== true) return part;
     const { action, forcesReplacement } = part;
     const original = written.find(([, other]) => isCopyOf(part, other));
@@ -23,6 +20,26 @@ export function foldComputed(block: DiffNode, schema: BlockSchema | undefined): 
       return { kind: "unknown", action, forcesReplacement, isComputed: true };
     return original && partsOf(part).size > 0 ? foldCopy(part, ...original) : { ...part, isComputed: true };
   });
+}
+
+function foldNested(blocks: DiffNode, schema: BlockSchema): DiffNode {
+  const hasInsertion = blocks.kind === "list" && blocks.elements.some(({ action }) => action === "create");
+  return mapParts(blocks, (block) => {
+    if (block.kind === "unknown") return { ...block, isComputed: true };
+    const folded = foldComputed(block, schema);
+    return hasInsertion && block.kind === "block" && block.action === "update" ? withoutLostDefaults(folded) : folded;
+  });
+}
+
+/** The legacy SDK keeps computed values by index, so a block that is pushed to a new index seems to lose them. */
+function withoutLostDefaults(block: DiffNode): DiffNode {
+  const isLost = ({ isComputed, action, forcesReplacement }: DiffNode) =>
+    isComputed && action === "delete" && !forcesReplacement;
+  const parts = new Map([...partsOf(block)].filter(([, part]) => !isLost(part)));
+  return {
+    ...withParts(block, parts),
+    action: block.movedFrom === undefined ? actionOfParts(parts.values()) : "update",
+  };
 }
 
 function onlyBecomesUnknown(node: DiffNode): boolean {

@@ -51,9 +51,15 @@ function contentOf(side: DiffNode): string {
   return traitsOf(side).join("\n");
 }
 
-/** From 0 to 1. The traits of a text are its lines. */
+/** From 0 to 1. The traits of a text are its lines. Values that become unknown do not count. */
 function likeness(old: DiffNode, next: DiffNode): number {
-  const traits = (side: DiffNode) => new Set(side.kind === "primitive" ? contentOf(side).split("\\n") : traitsOf(side));
+  const unknown = traitsOf(next).flatMap((trait) =>
+    trait.endsWith("=unknown") ? trait.slice(0, -"=unknown".length) : [],
+  );
+  const isComparable = (trait: string): boolean =>
+    !unknown.some((path) => trait.startsWith(`${path}=`) || trait.startsWith(`${path}.`));
+  const traits = (side: DiffNode) =>
+    new Set(side.kind === "primitive" ? contentOf(side).split("\\n") : traitsOf(side).filter(isComparable));
   const [left, right] = [traits(old), traits(next)];
   return (2 * [...left].filter((trait) => right.has(trait)).length) / (left.size + right.size || 1);
 }

@@ -4,10 +4,20 @@ import { diffRows } from "../html/diff-rows.js";
 import { reviewItems } from "../review/review-items.js";
 import { changedLeaves } from "../summary/changed-leaves.js";
 
-function viewsOf(before, after) {
+function itemOf(before, after, causes = []) {
   const change = { actions: ["update"], before: { v: btoa(before) }, after: { v: btoa(after) } };
   const document = { resource_changes: [{ address: "a.b", mode: "managed", type: "a", name: "b", change }] };
-  const [item] = reviewItems({ document, dialect: "tofu", mode: "normal", schemaOf: () => undefined });
+  return reviewItems({
+    document,
+    dialect: "tofu",
+    mode: "normal",
+    schemaOf: () => undefined,
+    causesOf: () => causes,
+  })[0];
+}
+
+function viewsOf(before, after) {
+  const item = itemOf(before, after);
   return [JSON.stringify(changedLeaves(item.shortDiff())), item.shortText(plain), JSON.stringify(diffRows(item))];
 }
 
@@ -70,3 +80,17 @@ it.each([
   "TOKEN=$(fetch IMAGE)",
   "# The token comes from IMAGE",
 ])("shows the change in %j", (text) => expectOnlyImage((_, image) => `#!/bin/sh\n${text.replace("IMAGE", image)}\n`));
+
+it.each([
+  ['v = base64encode("#!/bin/sh\\nTOKEN=hush\\nrun")', false],
+  ['v = base64encode(templatefile("boot.sh", { token = "hush" }))', false],
+  ['v = base64encode(templatefile("boot.sh", { token = var.token }))', true],
+])("quotes the source line %s: %s", (text, isQuoted) => {
+  const [cause] = itemOf("", script("TOKEN=hush", "app"), [
+    { text: "v", steps: [{ location: "main.tf:1", text }] },
+  ]).causes();
+  expect(cause.steps).toEqual([{ location: "main.tf:1", text: isQuoted ? text : "" }]);
+});
+
+it("hides the new value of a variable whose old value looks secret", () =>
+  expectOnlyImage(script, "A=x7Kq9ZpW2mRt5VbN8cLd", "A=hush"));

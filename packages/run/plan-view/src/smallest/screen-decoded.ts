@@ -15,12 +15,24 @@ function screenLines(lines: readonly DiffLine[]): readonly DiffLine[] {
     createLineScanner(lines.filter(([action]) => action !== other).map(([, line]) => line));
   const [wasSecret, isSecret] = [scannerWithout("create"), scannerWithout("delete")];
   let [before, after] = [-1, -1];
-  return lines.map(([action, line]) => {
-    if (action !== "create") before++;
-    if (action !== "delete") after++;
+  const secrets = new Set(
+    lines.filter(([action]) => {
+      if (action !== "create") before++;
+      if (action !== "delete") after++;
+      return action !== "no-op" && (action === "delete" ? wasSecret(before) : isSecret(after));
+    }),
+  );
+  // A variable is secret if either its old or its new value looks so.
+  const variables = new Set([...secrets].flatMap(variableOf));
+  return lines.map((line) => {
+    const [action] = line;
     if (action === "no-op") return [action, ""];
-    return [action, (action === "delete" ? wasSecret(before) : isSecret(after)) ? hiddenValue : line];
+    return secrets.has(line) || variableOf(line).some((name) => variables.has(name)) ? [action, hiddenValue] : line;
   });
+}
+
+function variableOf([, text]: DiffLine): readonly string[] {
+  return /^\s*(?:export )?([\w.-]+) *=/.exec(text)?.slice(1) ?? [];
 }
 
 function screenNode(node: DiffNode, names: readonly string[]): DiffNode {

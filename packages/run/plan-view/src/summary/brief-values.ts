@@ -23,7 +23,7 @@ export function brief(value: DiffNode, depth = 0): string {
       key,
       part,
       breadth: breadthOf(part),
-      isLeading: isName(part) > 0 || /^effect$/i.test(key),
+      isLeading: isName(part) > 0 || /^(?:effect|action)$/i.test(key),
     }))
     .sort((a, b) => isName(b.part) - isName(a.part));
   const essential = parts.filter(({ isLeading, breadth }) => isLeading || breadth > 0).length;

@@ -1,11 +1,12 @@
 import { groupBy, memoize } from "@landform/diagnostics";
 import { jsonEqual } from "@landform/json-output";
-import { type DiffLine, type DiffNode, formattingNote, hiddenValue, type TextDiff } from "../diff/diff-node.js";
+import { type DiffNode, formattingNote, hiddenValue, type TextDiff } from "../diff/diff-node.js";
 import { attributeName, quotedKey } from "../render/layout.js";
 import type { ReviewItem } from "../review/review-items.js";
 import { changedParts, isBlank, isBulky, nameOf, partsOf, primitiveOf } from "../smallest/sides.js";
 import { breadthOf, brief, shown, transition } from "./brief-values.js";
 import { importance } from "./importance.js";
+import { lineChanges } from "./line-changes.js";
 
 /** An innermost change of an object. It comes from the diff tree, so it has no sensitive value or key. */
 export interface ChangedLeaf extends LeafPath {
@@ -125,33 +126,12 @@ function distinction(element: DiffNode, all: readonly DiffNode[]): string {
   return "";
 }
 
-const blankOrComment = /^[-+] " *[#"]|^" *#.* → " *#/;
-
 function textLeaves(text: TextDiff, place: LeafPath): readonly ChangedLeaf[] {
   if (text.kind === "data") return leavesIn(text.data, place);
   if (text.isFormatting) return [{ ...place, change: `(${formattingNote})`, rank: importance.formatting }];
-  return changedLines(text.lines).map(([line, change]) => ({
+  return lineChanges(text.lines).map(({ line, ...change }) => ({
     ...place,
+    ...change,
     name: `${place.name} line ${line}`,
-    change,
-    rank: blankOrComment.test(change) ? importance.formatting : importance.changed,
   }));
-}
-
-/** Each change with its line in the new text. Removed lines are compared with those that take their place. */
-function changedLines(lines: readonly DiffLine[]): readonly (readonly [number, string])[] {
-  const changes: [number, string][] = [];
-  const removed: string[] = [];
-  let line = 1;
-  for (const [action, text] of [...lines, ["no-op", ""] as const]) {
-    if (action === "delete") removed.push(text);
-    else if (action === "create") {
-      const old = removed.shift();
-      changes.push([line++, old === undefined ? `+ ${shown(text)}` : transition(old, text)]);
-    } else {
-      for (const old of removed.splice(0)) changes.push([line, `- ${shown(old)}`]);
-      line++;
-    }
-  }
-  return changes;
 }

@@ -71,13 +71,20 @@ it("keeps a change that only the copy has", () => {
 it("shows an inserted block, and only the real changes of those that it shifts", () => {
   const before = {
     env: [
-      { name: "A", value: "", optional: false },
+      { name: "A", value: "", optional: false, mode: "x" },
       { name: "B", value: "b", optional: true, mode: "x" },
     ],
   };
   const after = { env: [{ name: "N", value: "n" }, { name: "A" }, { name: "B", value: "b" }] };
   expect(linesOf({ before, after, after_unknown: { env: [{}, {}, { mode: true }] } })).toEqual([
     'a.b: env["B"].optional true → null, env + {name = "N", value = "n"}',
+  ]);
+});
+
+it("pairs elements by the values that stay known", () => {
+  const change = edit([{ port: 80, protocol: "TCP" }], [{ port: 1, protocol: "TCP" }, { port: 80 }]);
+  expect(linesOf({ ...change, after_unknown: { v: [{}, { protocol: true }] } })).toEqual([
+    'a.b: v + {port = 1, protocol = "TCP"}, v[1].protocol',
   ]);
 });
 

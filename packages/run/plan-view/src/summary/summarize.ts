@@ -71,8 +71,8 @@ export function listed(names: readonly string[], code: (name: string) => string 
 }
 
 /** What follows a name: `: a 1 → 2, b and 2 more`. Empty without leaves. */
-export function leafList(leaves: readonly string[], code: (leaf: string) => string = String): string {
-  const { shown, more } = firstFew(leaves, 4);
+export function leafList(leaves: readonly string[], code: (leaf: string) => string = String, most = 4): string {
+  const { shown, more } = firstFew(leaves, most);
   return leaves.length === 0 ? "" : `: ${shown.map(code).join(", ")} ${more}`.trimEnd();
 }
 
