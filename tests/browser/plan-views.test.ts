@@ -206,7 +206,7 @@ describe("Markdown", () => {
     { count: 1000, value: "x", note: /length:\*\* \d+ diffs \(destroy: \d+\)/ },
     { count: 10_000, value: "x", note: /length:\*\* [\d,]+ lines of the summary and 10,000 diffs/ },
     { count: 1, value: "x".repeat(70_000), note: /x\[69,\d+ characters left out\]x+" -> null/ },
-    { count: 1, value: "x\n".repeat(10_000), note: /x\n {2}\[9,9\d+ lines left out\]\n/ },
+    { count: 1, value: "x\n".repeat(10_000), note: /\(shortened\)\n- +value .* \(10,000 lines\)\n/ },
     { count: 100, value: "`".repeat(500), note: /length:\*\* \d+ diffs/ },
   ])("fits $count changes in a comment and says what it left out", ({ count, value, note }) => {
     const text = renderMarkdown([deletions("", count, value)]);

@@ -161,7 +161,8 @@ function compareElements(
 
 /** An inserted block inherits blank values from the block that had its index. */
 function withoutBlanks(side: DiffNode): DiffNode {
-  if (side.kind !== "block") return side;
+  const hasSchema = side.kind === "block" || (side.kind === "object" && side.nested);
+  if (!hasSchema) return side;
   return { ...side, attributes: new Map([...side.attributes].filter(([, part]) => primitiveOf(part) !== null)) };
 }
 

@@ -13,7 +13,7 @@ const mostWildcards = 12;
 /** A value that is added or removed as a whole: its name, its wildcards, a few other parts, and the number of the rest. */
 export function brief(value: DiffNode, depth = 0): string {
   const side = decoded(value);
-  if (side.kind === "primitive") return shown(side.after ?? side.before);
+  if (side.kind === "primitive") return withLineCount(side.after ?? side.before);
   if (side.kind === "unknown") return "(known after apply)";
   if (isHidden(side) || side.kind === "writeOnly") return hiddenValue;
   const isName = (part: DiffNode): number => Number(part.kind === "primitive" && primitiveOf(part) === nameOf(side));
@@ -41,6 +41,11 @@ export function brief(value: DiffNode, depth = 0): string {
     .map(({ key, part }) => `${isSequence(side) ? "" : `${attributeName(key)} = `}${brief(part, inner)}`);
   if (kept.size < parts.length) texts.push(`… ${formatCount(parts.length - kept.size)} more`);
   return isSequence(side) ? `[${texts.join(", ")}]` : `{${texts.join(", ")}}`;
+}
+
+function withLineCount(value: Json): string {
+  const lines = typeof value === "string" ? value.trimEnd().split("\n").length : 1;
+  return lines > 1 ? `${shown(value)} (${formatCount(lines)} lines)` : shown(value);
 }
 
 function saysLittle(part: DiffNode): boolean {
