@@ -1,4 +1,4 @@
-import { formatCount, groupBy, memoize } from "@landform/diagnostics";
+import { formatCount, groupBy } from "@landform/diagnostics";
 import type { Finding } from "../review/finding.js";
 import { findingsOf } from "../review/findings.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
@@ -158,13 +158,13 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
 }
 
 /** Where not all updates are listed, imports and new wildcards are kept first, and those without a known value last. */
-export const urgencyOf = memoize(({ kind, items: [first] }: ChangeGroup): number => {
+export function urgencyOf({ kind, items: [first] }: ChangeGroup): number {
   if (kind !== "update" || first === undefined) return 0;
   const has = (least: number): boolean => writtenLeaves(first).some(({ rank }) => rank <= least);
   return first.change?.change.importing !== undefined || has(importance.everything)
     ? 2
     : Number(has(importance.hidden));
-});
+}
 
 /** The lines that name a destructive group: the first few instances of each block. `code` marks up an address. */
 export function instanceNames(
