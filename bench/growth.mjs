@@ -1,5 +1,5 @@
 // Runs each command at a usual size and at ten times that, and compares processor time and memory. Needs Linux and Git.
-// Usage: node bench/growth.mjs [--only roots,objects,entries] [--scale FACTOR] [--runs N] [--cli FILE]
+// Usage: node bench/growth.mjs [--only roots,objects,entries,replacements] [--scale FACTOR] [--runs N] [--cli FILE]
 // It fails if a command does, if a ratio is above 12, or if a command on one object takes over three times as long as reading the large state.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ const mostTimesReading = 3;
 
 const { values: options } = parseArgs({
   options: {
-    only: { type: "string", default: "roots,objects,entries" },
+    only: { type: "string", default: "roots,objects,entries,replacements" },
     scale: { type: "string", default: "1" },
     runs: { type: "string", default: "1" },
     cli: { type: "string", default: fileURLToPath(new URL("../bin/landform", import.meta.url)) },
@@ -119,7 +119,29 @@ const dimensions = {
       { run: "destroy -auto-approve", once: true },
     ],
   },
+  replacements: {
+    usual: 200,
+    files: (size) => ({ "main.tf": replacementsText(size) }),
+    steps: [
+      { run: "apply -auto-approve -var=tag=1 -var=zone=a", once: true },
+      // All the conditional replacements prove needless in the first of these, and necessary in the second.
+      { run: "apply -auto-approve -var=tag=2 -var=zone=a", once: true },
+      { run: "apply -auto-approve -var=tag=3 -var=zone=b", once: true },
+    ],
+  },
 };
+
+const replacementsText = (size) => `variable "tag" {}
+variable "zone" {}
+${object("site", "{ tag = var.tag, zone = var.zone }")}resource "terraform_data" "parent" {
+  count            = ${Math.ceil(size / 2)}
+  triggers_replace = terraform_data.site.output.zone
+}
+resource "terraform_data" "child" {
+  count            = length(terraform_data.parent)
+  triggers_replace = terraform_data.parent[count.index].id
+}
+`;
 
 /** Nine roots in ten read the state of the tenth. */
 function rootText(index) {

@@ -7,6 +7,7 @@ import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import { type Sources, ValueSources } from "../../graph/value-sources.js";
 import type { ConfigVertex, ResourceVertex } from "../../graph/vertex.js";
 import { resourceSchema } from "../../providers/schemas.js";
+import { type BlockInputs, blockInputs } from "../plan/rounds/block-inputs.js";
 
 type Input = Omit<ApplyGraphInput, "plan">;
 
@@ -23,6 +24,12 @@ export class ChangedBlocks {
   readonly #blocks: ReadonlyMap<string, ResourceVertex>;
   readonly #changes = new Map<string, ResourceInstanceChange[]>();
   readonly #knownSources = memoize((_: ResourceVertex) => new Map<string, Sources>());
+  readonly #elementSources = memoize(({ module, config: { forEach } }: ResourceVertex) =>
+    forEach === undefined ? [] : [this.sources.ofExpressions(module, [forEach])],
+  );
+  readonly #inputs = memoize((block: ResourceVertex) =>
+    blockInputs(block, resourceSchema(this.#input.schemas, block.provider.provider, block.config)?.block, this.sources),
+  );
 
   constructor(changes: readonly ResourceInstanceChange[], vertices: readonly ConfigVertex[], input: Input) {
     this.changes = changes.filter(({ change }) => change.action !== "no-op");
@@ -68,7 +75,18 @@ export class ChangedBlocks {
 
   allSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
     const { attributes, blockTypes } = this.schemaOf(change);
-    return this.sourcesOf(change, [...attributes.keys(), ...blockTypes.keys()]);
+    return [...this.sourcesOf(change, [...attributes.keys(), ...blockTypes.keys()]), ...this.elementSourcesOf(change)];
+  }
+
+  /** The sources of `each.value`. */
+  elementSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
+    const block = this.blockOf(change);
+    return block === undefined ? [] : this.#elementSources(block);
+  }
+
+  inputsOf(change: ResourceInstanceChange): BlockInputs | undefined {
+    const block = this.blockOf(change);
+    return block && this.#inputs(block);
   }
 }
 

@@ -1,7 +1,7 @@
 import { formatConfigResource } from "@landform/addrs";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { Sources } from "../../graph/value-sources.js";
-import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
+import type { ResourceVertex } from "../../graph/vertex.js";
 import { valueAt } from "../../resource/value-at.js";
 import { argumentsAt, blocksIn, type ChangedBlocks } from "./changed-blocks.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
@@ -18,7 +18,7 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
   const block = blocks.blockOf(planned);
   if (block === undefined) return [];
   if (mayCollideWithItself(planned, blocks)) return blocksInNameOf(planned, blocks);
-  const forcing = blocksBehind(blocks.forcingSourcesOf(planned), blocks);
+  const forcing = blocksBehind([...blocks.forcingSourcesOf(planned), ...blocks.elementSourcesOf(planned)], blocks);
   if (hasSideEffects(block) && isForcedByArguments(planned) && mayStayEqual(planned, blocks)) return forcing;
   if (hasSideEffects(block) && planned.reason === "replace_by_triggers") {
     const triggers = blocks.sources.ofExpressions(block.module, block.config.lifecycle.replaceTriggeredBy);
@@ -37,10 +37,15 @@ export function blocksInNameOf(planned: ResourceInstanceChange, blocks: ChangedB
   return blocksBehind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)], blocks);
 }
 
-/** The ephemeral resources whose values a new object gets, in its arguments or its provisioners. */
+/** The ephemeral resources from which a new object gets a value that the present one cannot have. */
 export function ephemeralsUsedBy(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
-  return blocksIn(blocks.allSourcesOf(planned)).filter(isEphemeral);
+  const inputs = blocks.inputsOf(planned);
+  const used = inputs === undefined ? [] : [...inputs.ephemeralsInArguments, ...inputs.ephemeralsInProvisioners];
+  return used.filter(({ config }) => !storedSecretType.test(config.type));
 }
+
+/** A type such as `vault_kv_secret_v2` reads the same value in every apply. */
+const storedSecretType = /_(?:secret|parameter)(?:_version|_v\d+)?$/;
 
 /** A name that the service generates, as with `name_prefix`, is unknown in the plan although it has no source. */
 function mayCollideWithItself(planned: ResourceInstanceChange, blocks: ChangedBlocks): boolean {
@@ -57,7 +62,10 @@ function mayCollideWithItself(planned: ResourceInstanceChange, blocks: ChangedBl
 
 function nameSourcesOf(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly Sources[] {
   const names = namesOf(planned.change.before, blocks.schemaOf(planned));
-  return blocks.sourcesOf(planned, argumentsAt(names.map(({ path }) => path)));
+  return [
+    ...blocks.sourcesOf(planned, argumentsAt(names.map(({ path }) => path))),
+    ...blocks.elementSourcesOf(planned),
+  ];
 }
 
 /** Reads and updates pass values on, as a lookup does with the name of a new object. */

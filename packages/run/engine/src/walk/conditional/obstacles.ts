@@ -1,5 +1,5 @@
 import { type Path, type Value, valuesEqual } from "@landform/cty";
-import { groupBy, memoize } from "@landform/diagnostics";
+import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { valueAt } from "../../resource/value-at.js";
 import { blockNameOf, type ChangedBlocks } from "./changed-blocks.js";
@@ -15,6 +15,8 @@ export class Obstacles {
   readonly #blocks: ChangedBlocks;
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
+  /** By each present text that forces the replacement. */
+  readonly #oldByForcingText = new Map<string | undefined, Change[]>();
   readonly #changesByType: ReadonlyMap<string, readonly Change[]>;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
@@ -29,6 +31,10 @@ export class Obstacles {
     this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
     this.#oldByType = groupBy(this.#oldObjects, typeOf);
     this.#changesByType = groupBy(blocks.changes, typeOf);
+    for (const old of this.#oldObjects) {
+      for (const path of old.requiredReplace)
+        addToGroup(this.#oldByForcingText, textOf(valueAt(unmarked(old.change.before), path)), old);
+    }
   }
 
   /** The old objects whose name or place the object of `change` takes. */
@@ -51,12 +57,12 @@ export class Obstacles {
     const given = this.#textsOf(change).filter((text) => isChangedIn(values, text));
     if (given.length === 0) return [];
     const names = this.#namesOf(change).filter((name) => isChangedIn(values, name));
-    const isAffected = (old: Change): boolean =>
-      names.some(({ text }) => this.#searchTextOf(old).includes(delimited(text))) ||
-      given.some((text) => this.#isForcedBy(old, change, text));
-    const dependents = this.#oldObjects.filter(
-      (old) => isAffected(old) && this.#blocks.dependenciesOf(old).includes(blockNameOf(change)),
-    );
+    const mentioning = ({ text }: ArgumentText): readonly Change[] => {
+      const wanted = delimited(text);
+      return this.#oldObjects.filter((old) => this.#searchTextOf(old).includes(wanted));
+    };
+    const affected = [...names.flatMap(mentioning), ...given.flatMap((text) => this.#forcedBy(change, text))];
+    const dependents = affected.filter((old) => this.#blocks.dependenciesOf(old).includes(blockNameOf(change)));
     return names.length === 0 ? dependents : [...dependents, ...this.ofCreation(change, values)];
   }
 
@@ -71,12 +77,11 @@ export class Obstacles {
     });
   }
 
-  #isForcedBy(old: Change, source: Change, { path: [step, ...rest], text }: ArgumentText): boolean {
+  #forcedBy(source: Change, { path: [step, ...rest], text }: ArgumentText): readonly Change[] {
     const block = this.#blocks.blockOf(source);
-    if (block === undefined || step?.kind !== "attribute" || rest.length > 0) return false;
-    return (
-      old.requiredReplace.some((path) => textOf(valueAt(unmarked(old.change.before), path)) === text) &&
-      this.#blocks.forcingSourcesOf(old).some(({ attributes }) => attributes.get(block)?.has(step.name))
+    if (block === undefined || step?.kind !== "attribute" || rest.length > 0) return [];
+    return (this.#oldByForcingText.get(text) ?? []).filter((old) =>
+      this.#blocks.forcingSourcesOf(old).some(({ attributes }) => attributes.get(block)?.has(step.name)),
     );
   }
 }
