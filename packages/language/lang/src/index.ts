@@ -9,7 +9,7 @@ export type { CryptoAccess, HashAlgorithm, RsaProblem } from "./functions/crypto
 export { parseDuration } from "./functions/duration.js";
 export type { CharsetAccess } from "./functions/encoding/charsets/charset-access.js";
 export { parseCsv } from "./functions/encoding/csv.js";
-export { parseYaml } from "./functions/encoding/yaml/parse-yaml.js";
+export { parseYaml, parseYamlCached } from "./functions/encoding/yaml/parse-yaml.js";
 export { readYaml } from "./functions/encoding/yaml/read-yaml.js";
 export type { YamlNode } from "./functions/encoding/yaml/yaml-node.js";
 export type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "./functions/file-access.js";

@@ -1,5 +1,5 @@
 import { ExactNumber, type Json } from "@landform/json-output";
-import { parseYaml, type YamlNode } from "@landform/lang";
+import { parseYamlCached, type YamlNode } from "@landform/lang";
 import { parseJsonText } from "../render/json-text.js";
 
 /** In characters. A longer text is compared by lines. */
@@ -29,7 +29,7 @@ export function decodeYaml(text: string): readonly Json[] | undefined {
     .filter((source) => /^ *[^\s#]/m.test(source));
   const documents: Json[] = [];
   for (const source of sources) {
-    const root = parseYaml(source);
+    const root = parseYamlCached(source);
     if (root.kind !== "mapping" && root.kind !== "sequence") return undefined;
     const reading: Reading = { anchors: new Map(), nodesLeft: 2 * source.length, isLossy: false };
     documents.push(toJson(root, reading, 0));

@@ -1,7 +1,7 @@
 import { numberValue, parseNumber } from "@landform/cty";
 import { hasErrors, memoize } from "@landform/diagnostics";
 import { type JsonNode, parseJsonExpression } from "@landform/hcl";
-import { parseCsv, parseYaml, type YamlNode } from "@landform/lang";
+import { parseCsv, parseYamlCached, type YamlNode } from "@landform/lang";
 import { byIndex, type DataTree, scalar, sizeOf, treeOfLines, treeOfValue } from "./data-tree.js";
 
 /** Parsed files by their text. */
@@ -55,7 +55,7 @@ function treeOfJsonNode(node: JsonNode): DataTree {
 }
 
 function treeOfYaml(source: string): DataTree | undefined {
-  const root = parseYaml(source);
+  const root = parseYamlCached(source);
   if (root.kind === "yamlProblem") return undefined;
   const lineAt = lineCounter(source);
   const anchors = new Map<string, DataTree>();

@@ -49,7 +49,9 @@ export class Cursor {
 
   /** Advance past the white space that a sticky pattern matches, and return it. */
   skip(pattern: RegExp): string {
-    const text = this.peek(pattern)?.[0] ?? "";
+    pattern.lastIndex = this.offset;
+    if (!pattern.test(this.source) || pattern.lastIndex === this.offset) return "";
+    const text = this.source.slice(this.offset, pattern.lastIndex);
     this.#advance(text.length);
     return text;
   }

@@ -14,7 +14,7 @@ export function parsePlain(cursor: Cursor, parentIndent: number, inFlow: boolean
   do {
     const word = cursor.take(inFlow ? flowWord : blockWord);
     if (word === undefined) break;
-    text += fold(gap) + word[0];
+    text += gap === "" ? word[0] : fold(gap) + word[0];
     gap = cursor.skip(whiteSpace);
     for (const tab of gap.includes("\t") ? gap.matchAll(/[\n\u2028\u2029]( *)\t/g) : []) {
       if ((tab[1] ?? "").length <= parentIndent) cursor.fail(tabProblem, cursor.offset - gap.length + tab.index + 1);

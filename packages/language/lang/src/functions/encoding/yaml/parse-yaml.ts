@@ -1,3 +1,4 @@
+import { createTextCache } from "../../text-cache.js";
 import { Cursor } from "./cursor.js";
 import { parseDirectives, parseName, parseProperty, type TagHandles } from "./parse-properties.js";
 import { parseBlockScalar, parsePlain, parseQuoted, tabProblem } from "./parse-scalars.js";
@@ -8,6 +9,13 @@ export function parseYaml(source: string): YamlNode | YamlProblem {
   const cursor = new Cursor(source);
   const root = new Parser(cursor).document();
   return cursor.problem ?? root;
+}
+
+const parsed = createTextCache<YamlNode | YamlProblem>(500_000);
+
+/** As `parseYaml`. A review reads the same texts for its diff and for its causes. */
+export function parseYamlCached(source: string): YamlNode | YamlProblem {
+  return parsed(source, "", () => parseYaml(source));
 }
 
 const maxDepth = 1000;
@@ -146,7 +154,7 @@ class Parser {
   /** An alias, a flow collection or a scalar other than a block scalar. Returns undefined if none starts here. */
   #content(properties: Properties, indent: number): YamlNode | undefined {
     const cursor = this.#cursor;
-    if (cursor.next === "*" && !hasAny(properties)) return { ...properties, kind: "alias", name: parseName(cursor) };
+    if (cursor.next === "*" && !hasAny(properties)) return { kind: "alias", name: parseName(cursor), ...properties };
     if (cursor.next === "[") {
       const items = this.#flowEntries("]", indent).map(([key, value]): YamlNode => {
         return value === undefined ? key : { ...bare(key.offset), kind: "mapping", pairs: [[key, value]] };
