@@ -18,13 +18,14 @@ import { sourceOfPart } from "../evaluate/variable-sources.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { ExpressionContext, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { createDataTrace, type DataInput, type DataTrace, withDataPlaces } from "./data-files/data-origins.js";
+import { outcomeOf } from "./evaluations.js";
 import { type UseContext, usesIn } from "./find-uses.js";
 import { addsNothing, hasNewValue, lacksRemovedEntry, replacesValue, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
 import { withProgramOrigins } from "./program-origins.js";
 import { type FileUse, isPartial, type Precedence, type ReferenceUse, type Use, useOf } from "./use.js";
-import { namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
+import { type NestedArgument, namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
 export interface OriginInput extends DataInput {
   readonly sources: ReferenceSources;
@@ -323,13 +324,43 @@ function resourceOrigins(
   if (resource.mode === "data") {
     const inside = { node, module, block, key };
     const schema = resourceSchema(trace.schemas, block.provider, block)?.block;
-    const uses =
-      schema === undefined ? [] : usesInBlocks(block.body, namesInSchema(schema), contextAt(inside, trace), "all").uses;
-    const from = originsOfAll(uses, inside, trace);
+    const nested = schema && usesInBlocks(block.body, namesInSchema(schema), contextAt(inside, trace), "all");
+    const from = [
+      ...newConstant(name, nested?.arguments ?? [], trace),
+      ...originsOfAll(nested?.uses ?? [], inside, trace),
+    ];
     return [{ name, range: block.range, changes, from }];
   }
   const changedOutside = trace.changes.hasDrift({ module, resource, key }, inner);
   return changedOutside ? [{ name, changedOutside, changes, from: [] }] : [];
+}
+
+/** The first argument of a data source in which the new value is written out, such as an action of a policy document. */
+function newConstant(name: string, all: readonly NestedArgument[], { compared }: Trace): readonly Origin[] {
+  const found = all.find(
+    ({
+      expression,
+      context: {
+        evaluations: [scope],
+      },
+    }) => {
+      const outcome = scope && traversalsIn(expression).length === 0 ? outcomeOf(expression, scope) : "unknown";
+      return typeof outcome !== "string" && hasNewValue(outcome, [], compared);
+    },
+  );
+  if (found === undefined) return [];
+  // The argument may be as it was, and the reference to its data source new.
+  return [
+    {
+      name,
+      range: found.expression.range,
+      isUncertain: true,
+      mayBeSecret: true,
+      hasNewValue: true,
+      changes: [],
+      from: [],
+    },
+  ];
 }
 
 interface Repeatable {

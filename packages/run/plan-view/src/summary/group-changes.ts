@@ -17,8 +17,10 @@ import {
   withDoubt,
 } from "./first-causes.js";
 import {
+  constantsBehind,
   firstPlaces,
   leafPhrases,
+  likeliestLines,
   type OutsideCause,
   outsideCauses,
   replacingLeaves,
@@ -252,6 +254,7 @@ function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
     const { text, steps: own = [] } = briefly(cause);
     if (inData.length > 0) return { text, steps: firstPlaces([...inData, ...own.map(withDoubt), ...settings]) };
     const certainFirst = settings.toSorted((a, b) => Number(statesDoubt(a)) - Number(statesDoubt(b)));
-    return { text, steps: [...own, ...firstPlaces(certainFirst)] };
+    const constants = alike.flatMap(constantsBehind).filter(({ hasNewValue }) => hasNewValue || settings.length === 0);
+    return { text, steps: [...own, ...firstPlaces([...certainFirst, ...likeliestLines(constants).map(withDoubt)])] };
   });
 }

@@ -119,7 +119,7 @@ function foldedByFile(places: readonly CauseStep[]): readonly CauseStep[] {
 
 /**
  * Follow the new value back for as long as exactly one origin accounts for it. If that does not end at the setting of a
- * variable, the last line is followed by the settings that it depends on, since either can have changed.
+ * variable, the last line is named with the settings and constants that it depends on, since any can have changed.
  */
 function startOf(cause: CauseStep): readonly CauseStep[] {
   const inData = dataSources(cause);
@@ -131,8 +131,29 @@ function startOf(cause: CauseStep): readonly CauseStep[] {
   }
   const settings = firstSettings(inData.length > 0 ? cause : step).filter((setting) => setting !== start);
   const places = start === undefined ? settings : [start, ...settings];
+  const constants = inData.length === 0 ? constantsBehind(step) : [];
+  if (constants.length > 0) return [...places, ...likeliestLines(constants)].map(withDoubt);
   if (inData.length === 0) return places.map((place) => (place.isUncertain ? withDoubt(place) : place));
   return [...inData, ...places.filter(({ isData }) => !isData).map(withDoubt)];
+}
+
+/** The origins that end in the code: local values, arguments of modules, and data sources. None if a change explains `step`. */
+export function constantsBehind({ steps }: CauseStep): readonly CauseStep[] {
+  const all = allSteps(steps);
+  if (all.some(({ address, root }) => address !== undefined || root !== undefined)) return [];
+  return all.filter(({ text, steps: [line, other] = [] }) => {
+    const endsAtLine = line?.location !== undefined && other === undefined;
+    return endsAtLine && !line.isSetting && !text.startsWith("var.");
+  });
+}
+
+/** The lines of those `origins` that have the new value. Failing that, all lines, unless they are too many to help. */
+export function likeliestLines(origins: readonly CauseStep[]): readonly CauseStep[] {
+  const withNewValue = origins.filter(({ hasNewValue }) => hasNewValue);
+  const likeliest = withNewValue.length > 0 ? withNewValue : origins;
+  const lines = likeliest.flatMap((origin) => lineOf(origin) ?? []);
+  const distinct = [...new Map(lines.map((line) => [line.location, line])).values()];
+  return withNewValue.length > 0 || distinct.length < mostSources ? distinct : [];
 }
 
 function onlyOrigin({ steps = [] }: CauseStep): CauseStep | undefined {

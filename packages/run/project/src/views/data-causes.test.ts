@@ -229,3 +229,8 @@ it("names only the file if the search exceeds its budget", async () => {
   const summary = await summaryAfter('input = file("flags.yaml")', "flags.yaml", /false/g, "true");
   expect(summary.match(/flags\.yaml\S* {2}.*/g)).toEqual(["flags.yaml  (may be the cause)"]);
 });
+
+it.each(["input", "triggers_replace"])("names the constant that %s is computed from", async (name) => {
+  const summary = await summaryAfter(`${name} = md5(local.size)`, "common.tf", '"small"', '"large"');
+  expect(summary).toMatch(/common\.tf:\d+ {2}local\.size \(may be the cause\)/);
+});

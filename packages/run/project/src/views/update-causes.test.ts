@@ -1,4 +1,4 @@
-import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
+import { attr, block, defineDataSource, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { memoryBackend, open } from "landform";
 import { describe, expect, it } from "vitest";
 
@@ -35,12 +35,18 @@ function demoProvider(cloud) {
     },
     delete() {},
   });
+  const policy = defineDataSource({
+    type: "demo_policy",
+    schema: { action: text, json: attr.string({ computed: true }) },
+    read: ({ config }) => ({ ...config, json: JSON.stringify([config.action]) }),
+  });
   return defineProvider({
     name: "demo",
     version: "1.0.0",
     schema: { default_tags: block.list({ tags }) },
     configure: ({ config }) => config.default_tags[0].tags,
     resources: [thing],
+    dataSources: [policy],
   });
 }
 
@@ -84,6 +90,10 @@ module "store" {
   size = 10
   tags = local.tags
 }`,
+  "policy.tf": `data "demo_policy" "logs" {
+  action = "logs:Get"
+}
+resource "terraform_data" "role" { input = data.demo_policy.logs.json }`,
   "store/versions.tf": required,
   "store/main.tf": `variable "size" {}
 variable "tags" {}
@@ -169,4 +179,9 @@ it("has the same causes in Markdown and on the page, and no secret", async () =>
   const { changes } = JSON.parse(/id="data"[^>]*>(.*?)<\/script>/s.exec(page)[1]);
   expect(changes.map(({ address, heading, outside, hint }) => [address, heading ?? outside, hint])).toMatchSnapshot();
   expect(markdown + page).not.toMatch(/(first|second)-secret/);
+});
+
+it("follows a data source to the argument that has the new value", async () => {
+  const summary = await summaryAfter({ "logs:Get": "logs:Put" });
+  expect(summary.match(/policy\.tf.*/g)).toEqual(["policy.tf:2  data.demo_policy.logs.json (may be the cause)"]);
 });

@@ -51,7 +51,7 @@ export function withDataPlaces(origins: readonly Origin[], trace: DataTrace, inp
   const hasFallback = own.some(({ use }) => use.isFallback) || explaining.some(({ isFallback }) => isFallback);
   const all = hasFallback ? [...own, ...overridingFiles(uses, own)] : own;
   const overriding = ends.filter(
-    ({ name, setBy }) => hasFallback && trace.overrides.has(name) && setBy?.kind !== "default",
+    ({ name, setBy }) => hasFallback && trace.overrides.has(name) && setBy?.kind === "file",
   );
   const rivals = new Set(all.some(({ evidence }) => evidence) ? [...explaining, ...choosing, ...overriding] : []);
   const distinct = [...groupBy(all, placeOf).values()].flatMap(
