@@ -75,7 +75,7 @@ describe("landform upgrade NAME", () => {
       Plan: 0 to add, 1 to change, 0 to destroy.
 
       Update (1)
-        .terraform/modules/app/main.tf:9  default of open
+        .terraform/modules/app/main.tf:9  default of open (may be the cause)
           ~ module.app.terraform_data.rule: input true → false
 
       These defaults have changed. They are not undone, since a new default may be a fix:

@@ -102,7 +102,7 @@ describe("why something is planned", () => {
       name: "what was read",
       before: `${object("a", "value = data.test_data.d.result")}data "test_data" "d" {\n  name = "x"\n}\n`,
       after: `${object("a", "value = data.test_data.d.result")}data "test_data" "d" {\n  name = "y"\n}\n`,
-      want: "test_object.a: value 3 (data.test_data.d.result 5); computed result",
+      want: "test_object.a: value 3 (data.test_data.d.result 5 (data.test_data.d.result 6)); computed result",
     },
     {
       name: "what can't be changed in place, and what follows",
