@@ -22,6 +22,8 @@ export function flawsOf({ error, objects, stored }) {
 /** How `ours` is worse than `control`, as sentences. Nothing is worse than a control that has not ended well. */
 export function findWorse(ours, control, { graph, before, wasInterrupted }) {
   if (flawsOf(control).length > 0) return [];
+  // A control whose stages have stored different passwords has done the harm that this refusal prevents.
+  if (ours.error?.startsWith("Ephemeral value would differ") && splitSecrets(control.objects).length > 0) return [];
   const flaws = flawsOf(ours);
   if (flaws.length > 0) return flaws;
   const onlyIn = (one, other, list) => list(one).filter((each) => !list(other).includes(each));

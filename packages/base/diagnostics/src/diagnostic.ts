@@ -98,6 +98,8 @@ export type DiagnosticExtra =
   | { readonly kind: "programFailure" }
   /** A function lacks a result that the reference has, so `try` and `can` must not catch the error. */
   | { readonly kind: "refusedCall" }
+  /** A round taints objects, which a later round replaces. Its plan may not list them. */
+  | { readonly kind: "carriedReplacement" }
   /** A test run expected a failure that did not occur. */
   | { readonly kind: "missingFailure" }
   /** A module's `required_version` excludes this release. `isIncompatible`: OpenTofu found that while reading the module. */

@@ -21,7 +21,7 @@ import { createDigest } from "../job/review-key.js";
 import { checkStatesOutliveJob } from "../record/root-state.js";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
 import { withoutInstanceKeys } from "../report/without-keys.js";
-import { isCheckWarning, isPolicyOrCheckResult, withoutDetails } from "../stored/stored-plan.js";
+import { isForReviewers, isReviewWarning, withoutDetails } from "../stored/stored-plan.js";
 import { checkPolicyLocations } from "./committed-policies.js";
 import { type Affected, directoryOf, findAffectedRoots } from "./find-affected.js";
 import { checkMissingFiles, findMissingFiles } from "./missing-files.js";
@@ -169,7 +169,7 @@ export async function reportEntriesOf(job: CiJob, plan: RootsPlan, withGraph = f
   const roots = new Map(plan.roots.map((root) => [root.name, root]));
   const withChecks = (await maskSecretsInDrift(plan)).roots.map((root) => ({
     ...root,
-    findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isCheckWarning)])],
+    findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isReviewWarning)])],
   }));
   const reviewed = await reviewedRoots(
     { ...plan, roots: withChecks },
@@ -219,7 +219,7 @@ export function withRunErrors(
  * comments.
  */
 function withoutSecretDetails(diagnostic: Diagnostic): readonly Diagnostic[] {
-  return isPolicyOrCheckResult(diagnostic)
+  return isForReviewers(diagnostic)
     ? [diagnostic]
     : withoutInstanceKeys([withoutDetails(diagnostic, "The job's log has the details.")]);
 }

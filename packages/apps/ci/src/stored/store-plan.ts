@@ -11,7 +11,7 @@ import { type PlannedRoot, toRecordedRoot } from "../compare/compare-changes.js"
 import { plannedChanges } from "../compare/planned-changes.js";
 import { mayHaveReviewBlocks, settingsFilesOf } from "../file-index.js";
 import {
-  isPolicyOrCheckResult,
+  isForReviewers,
   isPolicyResult,
   type StoredChanges,
   type StoredReview,
@@ -36,7 +36,7 @@ export async function storePlan(
     view: "markdown",
     secrets,
     notes: ownNotes,
-    findings: plan.warnings.filter(isPolicyOrCheckResult),
+    findings: plan.warnings.filter(isForReviewers),
   } as const;
   const { notes, findings, details } = await reviewedPlan(content, options);
   invariant(details !== undefined, "the review of a plan has its details");

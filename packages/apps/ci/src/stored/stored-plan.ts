@@ -62,15 +62,17 @@ export async function decodeStoredPlan(plan: NonNullable<StoredReview["plan"]>):
   };
 }
 
-export function isCheckWarning({ severity, extra }: Diagnostic): boolean {
+/** A failed `check` block, or replacements in a later round that the plan cannot list. */
+export function isReviewWarning({ severity, extra }: Diagnostic): boolean {
+  if (extra?.kind === "carriedReplacement") return true;
   return severity === "warning" && extra?.kind === "check" && extra.objectKind === "check";
 }
 
 /**
- * Whether a diagnostic comes from a policy or a `check` block. Those are written for reviewers, and are shown in full.
+ * Whether a diagnostic is written for reviewers, and so is shown in full.
  */
-export function isPolicyOrCheckResult(diagnostic: Diagnostic): boolean {
-  return isPolicyResult(diagnostic) || isCheckWarning(diagnostic);
+export function isForReviewers(diagnostic: Diagnostic): boolean {
+  return isPolicyResult(diagnostic) || isReviewWarning(diagnostic);
 }
 
 /** Strip an error's details and all but the first paragraph of its summary, because they may quote secrets. */

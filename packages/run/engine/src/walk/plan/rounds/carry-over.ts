@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance, instanceKeyValue } from "@landform/addrs";
 import { dynamicUnknown, nullValue } from "@landform/cty";
-import { abridge, type Diagnostic, DiagnosticList, groupBy, noBytes } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, groupBy, noBytes } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { errorAt, warningAt } from "../../../diagnostics.js";
 import type { ResourceVertex } from "../../../graph/vertex.js";
@@ -16,15 +16,11 @@ export function taintTriggered(round: Round): readonly Diagnostic[] {
   const ready = waitingObjects(staying, round).filter(
     ({ deposedKey, stored }) => deposedKey === undefined && stored.status === "ready",
   );
-  return [...groupBy(ready, blockOf)].flatMap(([name, objects]) => {
+  return [...groupBy(ready, blockOf)].flatMap(([name, objects]): readonly Diagnostic[] => {
     const block = round.blocks.get(name);
     const triggered = objects.filter((object) => block !== undefined && fires(block, object, round));
     if (block === undefined || triggered.length === 0) return [];
-    const names = abridge(
-      triggered.map(({ address }) => formatAbsResourceInstance(address)),
-      5,
-    ).join(", ");
-    const cause = `This round fires the replace_triggered_by of ${names}, which can only be replaced in a later round.`;
+    const cause = `This round fires the replace_triggered_by of ${name}, but a later round has to replace its objects (${triggered.length}).`;
     const { provisioners, range } = block.config;
     if (provisioners.some(({ when }) => when === "destroy")) {
       const detail = `${cause} A taint would record that, but would skip the destroy-time provisioner. Apply the trigger with -target, and then apply with -replace.`;
@@ -32,7 +28,9 @@ export function taintTriggered(round: Round): readonly Diagnostic[] {
     }
     for (const object of triggered) taint(object, round);
     const detail = `${cause} The apply marks each as tainted, so the next plan replaces it even if you stop after this round.`;
-    return [warningAt(range, "Replacement waits for the next round", detail)];
+    return [
+      { ...warningAt(range, "Replacement waits for the next round", detail), extra: { kind: "carriedReplacement" } },
+    ];
   });
 }
 

@@ -76,6 +76,14 @@ describe("an edit that makes the keys of an existing object unknown", () => {
       want: ["destroy child, destroy source, create source, create child", "update user"],
     },
     {
+      name: "a replacement waits for the value that may force it",
+      config: (v) =>
+        source(v) +
+        `data "test_data" "d" {\n ${unknownCount}\n name = "d"\n}\n` +
+        object("disk", "fixed = test_object.source.result.count", 'provisioner "local-exec" { command = "format" }'),
+      want: ["update source", ""],
+    },
+    {
       name: "a new object may need the name of one that waits",
       config: (v) => source(v) + user() + (v === 1 ? "" : object("heir")),
       want: ["update source", "create heir"],
@@ -100,7 +108,7 @@ describe("an edit that makes the keys of an existing object unknown", () => {
     const { options, twoRounds } = project();
     const leaving = user(triggeredBy("source"), 'provisioner "local-exec" {\n when = destroy\n command = "leave"\n}');
     await twoRounds(source(1) + leaving);
-    expect(await planned(source(2) + leaving, options)).toMatch(/error: .*Replacement cannot wait.*user\[0\]/);
+    expect(await planned(source(2) + leaving, options)).toMatch(/error: .*Replacement cannot wait.*test_object\.user/);
   });
 });
 

@@ -7,7 +7,7 @@ import { isEphemeral } from "../../../graph/vertex.js";
 import { canTrigger } from "../../../resource/replace-triggers.js";
 import { deferUnverifiable } from "../defer-unverifiable.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
-import { acts, blockOf, dependenciesOf, type Round, storedObject, waitingObjects } from "./round.js";
+import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
 
 /** What the deferred changes involve. */
 interface Waiting {
@@ -62,6 +62,7 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
   return (
     affectsUsers ||
     mayTakeName ||
+    mayProveNeedless(change) ||
     results.hasDeferred(module, dependenciesOf(name, round)) ||
     round.inputsOf(block).changesInEveryPlan ||
     ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.has(use.name))

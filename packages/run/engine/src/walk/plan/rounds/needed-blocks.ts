@@ -2,11 +2,11 @@ import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { attributeOf, isWhollyKnown } from "@landform/cty";
 import { reachable } from "@landform/dag";
 import { groupBy } from "@landform/diagnostics";
-import type { DeferredChange } from "@landform/plan";
+import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
 import { withChecksNeeded } from "../../../graph/program-checks.js";
 import { isOfResource } from "../../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../../graph/vertex.js";
-import { acts, blockOf, destructionOf, type Round, storedObject } from "./round.js";
+import { acts, blockOf, destructionOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
 
 /**
@@ -29,12 +29,17 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
     for (const name of added) needed.add(name);
     for (const { address } of [...upstream].filter(isOfResource)) needed.add(formatConfigResource(address));
     added = destructions
-      .filter(
-        (change) => !needed.has(blockOf(change)) && storedObject(change, round)?.dependencies.some(isDestroyedNow),
-      )
+      .filter((change) => !needed.has(blockOf(change)) && parentsOf(change, round).some(isDestroyedNow))
       .map(blockOf);
   }
   return needed;
+}
+
+/** The blocks that must outlive an object. Mere `depends_on` is no reason for a replacement that may prove needless. */
+function parentsOf(change: ResourceInstanceChange, round: Round): readonly string[] {
+  const block = round.blocks.get(blockOf(change));
+  if (block !== undefined && mayProveNeedless(change)) return round.inputsOf(block).blocks;
+  return storedObject(change, round)?.dependencies ?? [];
 }
 
 function unknownSources(round: Round): readonly string[] {

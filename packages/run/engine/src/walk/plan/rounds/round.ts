@@ -1,4 +1,5 @@
 import { type AbsResourceInstance, configResourceOf, formatConfigResource } from "@landform/addrs";
+import { dynamicNull, isWhollyKnown, type Path } from "@landform/cty";
 import type { Graph } from "@landform/dag";
 import { memoize } from "@landform/diagnostics";
 import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
@@ -7,6 +8,7 @@ import { ValueSources } from "../../../graph/value-sources.js";
 import type { ConfigVertex, ResourceVertex } from "../../../graph/vertex.js";
 import { resourceSchema } from "../../../providers/schemas.js";
 import { mayBeCalled } from "../../../resource/deferral/unexpanded.js";
+import { valueAt } from "../../../resource/value-at.js";
 import type { PlanRun } from "../plan-run.js";
 import { objectsOf } from "../state-objects.js";
 import { type BlockInputs, blockInputs } from "./block-inputs.js";
@@ -60,6 +62,12 @@ export function destructionOf(change: ResourceInstanceChange, round: Round): "ea
   if (action === "delete-then-create") return "early";
   if (action !== "delete") return undefined;
   return change.deposedKey !== undefined || storedObject(change, round)?.createBeforeDestroy ? "late" : "early";
+}
+
+/** Whether only unknown values force a replacement, so that a later plan may not need it. */
+export function mayProveNeedless({ reason, requiredReplace, change }: ResourceInstanceChange): boolean {
+  const isUnknown = (path: Path): boolean => !isWhollyKnown(valueAt(change.after, path) ?? dynamicNull);
+  return reason === "replace_because_cannot_update" && requiredReplace.every(isUnknown);
 }
 
 export interface WaitingObject {
