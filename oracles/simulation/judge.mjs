@@ -53,7 +53,8 @@ function keptData({ objects }, before) {
 
 /** A kept object has another serial number than a new one, so only a number that names no present object is shown. */
 function describeObjects({ objects, stored }, graph) {
-  const present = new Set([...objects.map(({ serial }) => serial), ...stored.map(({ id }) => id)]);
+  const serialsOf = ({ serial, name }) => [serial, name.replace("generated-", "")];
+  const present = new Set([...objects.flatMap(serialsOf), ...stored.map(({ id }) => id)]);
   return objects.map((object) => {
     const names = argumentNames.filter(
       (name) => object[name] !== null && name !== nodeOf(graph, nodeIdOf(object))?.ignored,

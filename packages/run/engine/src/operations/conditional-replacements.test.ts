@@ -273,6 +273,14 @@ describe("a suffix and the object that is created first under it", () => {
       expect(await change(source, { zone: value })).toMatchObject({ log, conditional: "s w", errors: [] });
   });
 
+  test.for([
+    ["1", /^update site$/],
+    ["2", /create s/],
+  ])("the suffix is new only if names shift under it, in zone %s", async ([value, log]) => {
+    const source = suffix + named("w", "${test_object.s.id}-${count.index + $ZONE}", "count = 2");
+    expect((await change(source, { zone: value })).log).toMatch(log);
+  });
+
   test("are both certain if the object is", async () => {
     expect(await change(suffix + worker("test_object.s.id", '"$V"'))).toMatchObject({ conditional: "", errors: [] });
   });

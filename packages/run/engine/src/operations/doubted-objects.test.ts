@@ -133,3 +133,13 @@ test.for([
 ])("what takes the object's ID is %s", async ([, options, log]) => {
   expect(await change(network() + note, site(2) + network() + note, options)).toMatchObject({ log, errors: [] });
 });
+
+test.for([
+  ["overwrites", [], { errors: [], network: "id3" }],
+  ["refuses", ["create id2"], { errors: ["Object still exists", "Creation failed"], network: "id2" }],
+])("creates an object whose ID is its name as planned, on a service that %s", async ([, failing, expected]) => {
+  const named = (rest) => network(rest).replace('= "network"', '= "id2"');
+  const between = (cloud) => failing.map((each) => cloud.failing.add(each));
+  const result = await change(named(""), site(2) + named('secret = "partial"'), { between });
+  expect(result).toMatchObject({ log: "update site, create id2", ...expected });
+});

@@ -37,6 +37,15 @@ export function blocksInNameOf(planned: ResourceInstanceChange, blocks: ChangedB
   return blocksBehind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)], blocks);
 }
 
+/** The blocks from which an update takes a name that is not known yet. Names that shift are free only if those values are new. */
+export function blocksInUnknownName(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
+  const { before, after } = planned.change;
+  const isUnknown = namesOf(before, blocks.schemaOf(planned)).some(
+    ({ path }) => valueAt(after, path)?.kind === "unknown",
+  );
+  return isUnknown ? blocksBehind(nameSourcesOf(planned, blocks), blocks) : [];
+}
+
 /** The ephemeral resources from which a new object gets a value that the present one cannot have. */
 export function ephemeralsUsedBy(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const inputs = blocks.inputsOf(planned);

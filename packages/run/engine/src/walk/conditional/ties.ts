@@ -10,7 +10,7 @@ import { addToGroup, memoize } from "@landform/diagnostics";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { StoredObject } from "@landform/state";
 import { blockNameOf, type ChangedBlocks } from "./changed-blocks.js";
-import { blocksInNameOf, blocksNeededBy, ephemeralsUsedBy } from "./needed-values.js";
+import { blocksInNameOf, blocksInUnknownName, blocksNeededBy, ephemeralsUsedBy } from "./needed-values.js";
 
 type Change = ResourceInstanceChange;
 
@@ -30,7 +30,7 @@ type TieKind = "parent" | "source" | "ephemeral";
 
 /** Which conditional replacements become certain once another object is replaced, destroyed or created. */
 export class Ties {
-  /** The conditional changes that must be made as planned. */
+  /** The changes that must be made as planned. */
   readonly certain = new Set<Change>();
   readonly #ties = new Map<string, Tie>();
   readonly #byCause = new Map<Change, Tie[]>();
@@ -55,6 +55,7 @@ export class Ties {
       // An object that was deleted outside and is made again counts as replaced.
       const endsObject = action === "create" ? previous(planned) !== undefined : action !== "update";
       if (endsObject) cause("parent", ownPlaces(planned));
+      if (action === "update") cause("source", placesOf(blocksInUnknownName(planned, blocks), planned));
       if (action !== "create" && !isReplace(action)) continue;
       cause("ephemeral", placesOf(ephemeralsUsedBy(planned, blocks), planned));
       if (action !== "create") cause("source", placesOf(blocksNeededBy(planned, blocks), planned));
@@ -62,7 +63,10 @@ export class Ties {
       else if (typesDeletedLate.has(planned.address.resource.type))
         cause("source", placesOf(blocksInNameOf(planned, blocks), planned));
     }
-    this.makeCertain(managed.filter((each) => !replacements.has(each) && each.condition === undefined));
+    // An update counts only once the apply finds that it exchanges names with another object.
+    const isOpen = (each: Change): boolean =>
+      replacements.has(each) || each.condition !== undefined || each.change.action === "update";
+    this.makeCertain(managed.filter((each) => !isOpen(each)));
   }
 
   /** Record that `changes` are made as planned. Returns them with the others that have become certain. */

@@ -32,7 +32,7 @@ export class Decisions {
   }
 
   isOpen(change: Change): boolean {
-    return change.condition !== undefined && !this.ties.certain.has(change) && !this.#staying.has(change);
+    return !this.ties.certain.has(change) && !this.#staying.has(change);
   }
 
   keep(change: Change): void {

@@ -1,4 +1,4 @@
-import { isWhollyKnown, type Value } from "@landform/cty";
+import { asMap, getAttribute, rawEquals, transformValue, unknownValue, type Value } from "@landform/cty";
 import { type Graph, walkGraph } from "@landform/dag";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
@@ -8,6 +8,7 @@ import { evaluateConfig } from "../../../resource/evaluate-config.js";
 import { referencedValue } from "../../../resource/marks.js";
 import { readStored } from "../../../resource/read-stored.js";
 import type { ConfiguredInstance } from "../../../resource/resource-block.js";
+import { unmarked } from "../../conditional/object-names.js";
 import { recordValue } from "../../walk.js";
 import { declaredInstance } from "../apply-instance.js";
 import type { ApplyRun } from "../apply-run.js";
@@ -18,8 +19,8 @@ import type { Decisions } from "./decisions.js";
 const evaluatingKinds: readonly Vertex["kind"][] = ["variable", "local", "output", "moduleCall", "expansion"];
 
 /**
- * Plan the `steps` that lie ahead as if the objects before each had stayed, and return the conditional changes that are needed
- * even so. No object changes. The walk evaluates every step again, and reports its errors then.
+ * Plan the `steps` that lie ahead as if the objects before each had stayed, and return the changes that could then not be
+ * made in place. No object changes. The walk evaluates every step again, and reports its errors then.
  */
 export async function rehearse(
   graph: Graph<Vertex>,
@@ -27,7 +28,7 @@ export async function rehearse(
   decisions: Decisions,
   run: ApplyRun,
 ): Promise<readonly ResourceInstanceChange[]> {
-  const rehearsal: Rehearsal = { decisions, run, needed: [], changing: new Set() };
+  const rehearsal: Rehearsal = { decisions, run, needed: [], changing: new Map() };
   const visit = async (vertex: Vertex): Promise<"done"> => {
     if (vertex.kind === "apply") await rehearseChange(vertex, rehearsal);
     else if (evaluatingKinds.includes(vertex.kind)) {
@@ -45,17 +46,21 @@ interface Rehearsal {
   readonly decisions: Decisions;
   readonly run: ApplyRun;
   readonly needed: ResourceInstanceChange[];
-  /** The blocks whose objects will change. A read of one would be outdated. */
-  readonly changing: Set<ResourceVertex>;
+  /** For each block, the attributes that its updates will change, or may. A new object changes them all. */
+  readonly changing: Map<ResourceVertex, ReadonlySet<string> | "all">;
 }
 
 async function rehearseChange(vertex: ApplyVertex, rehearsal: Rehearsal): Promise<void> {
-  const { run, decisions, needed } = rehearsal;
+  const { run, decisions, needed, changing } = rehearsal;
   const { change, resource } = vertex;
   const instance = declaredInstance(vertex, run, new DiagnosticList())?.instance;
   const foreseen = await instance?.block.limiter.run(() => foresee(vertex, instance, rehearsal));
   if (foreseen === undefined && decisions.isOpen(change) && !mayStillExist(change, run)) needed.push(change);
-  if (foreseen?.isUnchanged !== true) rehearsal.changing.add(resource);
+  const others = changing.get(resource) ?? [];
+  changing.set(
+    resource,
+    foreseen === undefined || others === "all" ? "all" : new Set([...others, ...foreseen.changed]),
+  );
   const value = foreseen?.value ?? change.change.after;
   const live = run.modules.at(change.address.module)?.resource(resource.localName);
   live?.setInstance(change.address.key, instance === undefined ? value : referencedValue(value, instance.block));
@@ -66,25 +71,49 @@ function mayStillExist({ condition, address }: ResourceInstanceChange, { working
   return condition === "objectIsGone" && working.getObject(address) !== undefined;
 }
 
+interface Foreseen {
+  readonly value: Value;
+  readonly changed: readonly string[];
+}
+
 /** Undefined if the change is made as planned, or if that cannot be told yet. */
 async function foresee(
   vertex: ApplyVertex,
   instance: ConfiguredInstance,
-  { run, decisions, changing }: Rehearsal,
-): Promise<{ readonly value: Value; readonly isUnchanged: boolean } | undefined> {
+  rehearsal: Rehearsal,
+): Promise<Foreseen | undefined> {
+  const { run, decisions } = rehearsal;
   const { change } = vertex;
   const { action, after } = change.change;
-  if (action === "no-op") return { value: after, isUnchanged: true };
+  if (action === "no-op") return { value: after, changed: [] };
+  if (run.isStopping()) return undefined;
+  if (action === "read") return foreseeRead(change, instance, rehearsal);
   const ignored = new DiagnosticList();
-  const config = run.isStopping() ? undefined : await evaluateConfig(instance, ignored);
-  if (config === undefined) return undefined;
-  if (action === "read") {
-    if (!isWhollyKnown(config) || decisions.blocksReadBy(change).some((block) => changing.has(block))) return undefined;
-    const { value } = await applyData({ ...instance, block: { ...instance.block, emit: () => {} } }, change, ignored);
-    return value && { value, isUnchanged: true };
-  }
-  const stored = action === "update" || decisions.isOpen(change) ? run.working.getObject(change.address) : undefined;
+  const stored = decisions.isOpen(change) ? run.working.getObject(change.address) : undefined;
   const object = stored && (await readStored(instance, stored, ignored));
-  const planned = object && (await planToStay(vertex, instance, { object, config }, decisions, ignored))?.plan.change;
-  return planned && { value: planned.after, isUnchanged: planned.action === "no-op" };
+  const config = object && (await evaluateConfig(instance, ignored));
+  if (object === undefined || config === undefined) return undefined;
+  const value = (await planToStay(vertex, instance, { object, config }, decisions, ignored))?.plan.change.after;
+  if (value === undefined) return undefined;
+  const present = unmarked(object.value);
+  const changed = [...asMap(unmarked(value))].filter(([name, each]) => !rawEquals(each, getAttribute(present, name)));
+  return { value, changed: changed.map(([name]) => name) };
+}
+
+/** A lookup finds its object before the update, so the attributes that the update may change stay unknown. */
+async function foreseeRead(
+  change: ResourceInstanceChange,
+  instance: ConfiguredInstance,
+  { decisions, changing }: Rehearsal,
+): Promise<Foreseen | undefined> {
+  const outdated = decisions.blocksReadBy(change).flatMap((block) => changing.get(block) ?? []);
+  if (!outdated.every((names) => names !== "all")) return undefined;
+  const silent = { ...instance, block: { ...instance.block, emit: () => {} } };
+  const { value: read } = await applyData(silent, change, new DiagnosticList());
+  if (read === undefined) return undefined;
+  const changed = outdated.flatMap((names) => [...names]);
+  const value = transformValue(read, ([step, ...rest], part) =>
+    step?.kind === "attribute" && rest.length === 0 && changed.includes(step.name) ? unknownValue(part.type) : part,
+  );
+  return { value, changed };
 }
