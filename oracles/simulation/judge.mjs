@@ -37,7 +37,9 @@ export function findWorse(ours, control, { graph, before, wasInterrupted }) {
   return [
     ...onlyIn(control, ours, described).map((text) => `only the control has ${text}`),
     ...onlyIn(ours, control, described).map((text) => `the control lacks ${text}`),
-    ...onlyIn(control, ours, kept).map((serial) => `data is lost in ${serial}`),
+    ...onlyIn(control, ours, kept)
+      .filter((serial) => !wasOverwritten(serial, control))
+      .map((serial) => `data is lost in ${serial}`),
     ...onlyIn(ours, control, hidden),
   ];
 }
@@ -45,6 +47,12 @@ export function findWorse(ours, control, { graph, before, wasInterrupted }) {
 export function isBetter(ours, control, { before }) {
   if (flawsOf(ours).length > 0) return false;
   return flawsOf(control).length > 0 || keptData(ours, before).length > keptData(control, before).length;
+}
+
+/** A control that has lost track of an object, and then created another over it, has kept the data by accident. */
+function wasOverwritten(serial, { objects, calls = [] }) {
+  const { owner } = objects.find((each) => each.serial === serial);
+  return calls.some((call) => call.operation === "create" && call.owner === owner && !call.error);
 }
 
 function keptData({ objects }, before) {

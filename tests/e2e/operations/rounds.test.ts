@@ -151,6 +151,16 @@ resource "tls_private_key" "user" {
     expect(values).toEqual(Array(uses).fill(values[0]));
   });
 
+  it.skipIf(!mirror)(
+    "makes keys known before a source that shares a password (needs LANDFORM_TEST_MIRROR)",
+    async () => {
+      const keyed = data("other") + data("keyed", "for_each = toset([terraform_data.other.id])", logs("local.p"));
+      const { box, run } = await initialized(sourceUses + keyed + behindProvider(logs("local.p")));
+      expect((await run("apply -auto-approve -rounds")).code).toBe(0);
+      expect(box.read("log")).toMatch(/^(.+\n)\1\1$/);
+    },
+  );
+
   it("refuses to split a password between keys and their source", async () => {
     const { box, run } = await initialized(sourceUses + inModule);
     const { code, stderr } = await run("apply -auto-approve -rounds");

@@ -104,7 +104,8 @@ async function configureOne(
   };
   reportFromProvider(validated.diagnostics, about, found);
   if (!found.hasErrors) {
-    const request = { terraformVersion: run.context.dialect.version, config, deferralAllowed: run.deferralAllowed };
+    const deferralAllowed = run.deferralAllowed && run.providersWait !== false;
+    const request = { terraformVersion: run.context.dialect.version, config, deferralAllowed };
     const configured = await run.limiter.run(() => provider.configure(request));
     reportFromProvider(configured.diagnostics, about, found);
   }

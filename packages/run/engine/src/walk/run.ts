@@ -36,6 +36,8 @@ export interface Run {
   readonly needsKnownProviders?: boolean;
   /** Providers may defer their configuration: in a plan that allows deferral, and while a partial plan is applied. */
   readonly deferralAllowed: boolean;
+  /** `false` makes providers take unknown settings despite `deferralAllowed`. */
+  readonly providersWait?: boolean | undefined;
   /** The lifecycle rules of `landform.hcl`. */
   readonly rules: readonly LifecycleRule[];
   /** Given for the variables of the root module. */

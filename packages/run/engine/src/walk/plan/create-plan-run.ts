@@ -55,9 +55,10 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
       rules: input.rules,
       isApply: false,
       planTime: startedAt,
-      ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: input.providersWait !== false }),
+      ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: true }),
       ...(input.functionResults && { functionResults: { kind: "record", hashes: input.functionResults } }),
     }),
+    providersWait: input.providersWait,
     options: {
       refresh: refresh && !minimalRefresh,
       minimalRefresh,

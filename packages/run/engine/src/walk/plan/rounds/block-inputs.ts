@@ -1,4 +1,3 @@
-import { formatConfigResource } from "@landform/addrs";
 import { expressionsInBody as allExpressions } from "@landform/analysis";
 import type { ResourceConfig } from "@landform/config";
 import type { Expression } from "@landform/hcl";
@@ -9,8 +8,6 @@ import { isEphemeral, type ResourceVertex } from "../../../graph/vertex.js";
 
 /** What a block reads that can differ from one round to the next. The settings of its provider do not count. */
 export interface BlockInputs {
-  /** The blocks that its arguments read, which excludes `depends_on`. */
-  readonly blocks: readonly string[];
   /** An argument that is not ignored calls a function such as `timestamp`. */
   readonly changesInEveryPlan: boolean;
   readonly ephemeralsInArguments: readonly ResourceVertex[];
@@ -29,9 +26,8 @@ export function blockInputs(
     sources.ofExpressions(module, withForEach(expressions, config.forEach));
   const argumentsIn = (part: BlockSchema): Sources =>
     sourcesOf([...expressionsInBody(config.body, part)].map(({ expression }) => expression));
-  const { functions, attributes } = argumentsIn(comparedPart(schema ?? emptySchema, config));
+  const { functions } = argumentsIn(comparedPart(schema ?? emptySchema, config));
   return {
-    blocks: [...attributes.keys()].map(({ address }) => formatConfigResource(address)),
     changesInEveryPlan: changingFunctions.some((name) => functions.has(name)),
     ephemeralsInArguments: ephemeralsIn(argumentsIn(writeOnlyPart(schema ?? emptySchema)), sources),
     ephemeralsInProvisioners: ephemeralsIn(sourcesOf(provisionerExpressions(config)), sources),

@@ -84,6 +84,16 @@ describe("an edit that makes the keys of an existing object unknown", () => {
       want: ["update source", ""],
     },
     {
+      name: "a deletion does not keep a read waiting",
+      config: (v) =>
+        [
+          object("source", `count = ${3 - v}`, createsFirst),
+          'data "test_data" "d" {\n name = "d"\n depends_on = [test_object.source]\n}\n',
+          object("user", "for_each = toset([data.test_data.d.result])"),
+        ].join(""),
+      want: [expect.stringContaining("destroy source"), ""],
+    },
+    {
       name: "a new object may need the name of one that waits",
       config: (v) => source(v) + user() + (v === 1 ? "" : object("heir")),
       want: ["update source", "create heir"],

@@ -1,5 +1,5 @@
 import { formatAbsResource, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
-import { isWhollyKnown, rawEquals, transformValue, tupleValue, type Value, withoutMarksDeep } from "@landform/cty";
+import { isWhollyKnown, rawEquals, tupleValue, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../../../diagnostics.js";
@@ -62,10 +62,10 @@ const versionName = /_wo_|(?:^|_)(?:version|revision)$/;
 
 function versionsIn(object: Value): Value {
   const versions: Value[] = [];
-  transformValue(withoutMarksDeep(object).value, (path, part) => {
+  walkValue(withoutMarksDeep(object).value, (path, part) => {
     const step = path.at(-1);
     if (step?.kind === "attribute" && versionName.test(step.name)) versions.push(part);
-    return part;
+    return true;
   });
   return tupleValue(versions);
 }

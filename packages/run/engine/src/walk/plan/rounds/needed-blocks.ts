@@ -1,11 +1,20 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
-import { attributeOf, isWhollyKnown } from "@landform/cty";
+import {
+  asString,
+  attributeOf,
+  dynamicNull,
+  isWhollyKnown,
+  type Value,
+  walkValue,
+  withoutMarksDeep,
+} from "@landform/cty";
 import { reachable } from "@landform/dag";
 import { groupBy } from "@landform/diagnostics";
 import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
 import { withChecksNeeded } from "../../../graph/program-checks.js";
 import { isOfResource } from "../../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../../graph/vertex.js";
+import { valueAt } from "../../../resource/value-at.js";
 import { acts, blockOf, destructionOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
 
@@ -17,8 +26,6 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
   const graph = withChecksNeeded(round.graph);
   const needed = new Set<string>();
   const destructions = round.run.results.changes.filter((change) => destructionOf(change, round) === "early");
-  const destroyed = new Set(destructions.map(blockOf));
-  const isDestroyedNow = (name: string): boolean => needed.has(name) && destroyed.has(name);
   let added = unknownSources(round);
   while (added.length > 0) {
     const upstream = reachable(
@@ -28,18 +35,38 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
     );
     for (const name of added) needed.add(name);
     for (const { address } of [...upstream].filter(isOfResource)) needed.add(formatConfigResource(address));
-    added = destructions
-      .filter((change) => !needed.has(blockOf(change)) && parentsOf(change, round).some(isDestroyedNow))
-      .map(blockOf);
+    const destroyed = destructions.filter((change) => needed.has(blockOf(change)));
+    const others = destructions.filter((change) => !needed.has(blockOf(change)));
+    added = childrenOf(destroyed, others, round).map(blockOf);
   }
   return needed;
 }
 
-/** The blocks that must outlive an object. Mere `depends_on` is no reason for a replacement that may prove needless. */
-function parentsOf(change: ResourceInstanceChange, round: Round): readonly string[] {
-  const block = round.blocks.get(blockOf(change));
-  if (block !== undefined && mayProveNeedless(change)) return round.inputsOf(block).blocks;
-  return storedObject(change, round)?.dependencies ?? [];
+/**
+ * The `candidates` whose objects depend on those of `parents`. A dependency names only a block, so a replacement that may
+ * prove needless counts only if an argument that forces it holds a value of one of those objects.
+ */
+function childrenOf(
+  parents: readonly ResourceInstanceChange[],
+  candidates: readonly ResourceInstanceChange[],
+  round: Round,
+): readonly ResourceInstanceChange[] {
+  const blocks = new Set(parents.map(blockOf));
+  const values = new Set(parents.flatMap(({ change }) => stringsIn(change.before)));
+  const holdsValue = ({ requiredReplace, change }: ResourceInstanceChange): boolean =>
+    requiredReplace.flatMap((path) => stringsIn(valueAt(change.before, path))).some((text) => values.has(text));
+  return candidates
+    .filter((change) => storedObject(change, round)?.dependencies.some((name) => blocks.has(name)))
+    .filter((change) => !mayProveNeedless(change) || holdsValue(change));
+}
+
+function stringsIn(value: Value = dynamicNull): readonly string[] {
+  const strings: string[] = [];
+  walkValue(withoutMarksDeep(value).value, (_, part) => {
+    if (part.kind === "known" && part.type.kind === "string") strings.push(asString(part));
+    return true;
+  });
+  return strings;
 }
 
 function unknownSources(round: Round): readonly string[] {
