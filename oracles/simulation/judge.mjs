@@ -30,7 +30,7 @@ export function findWorse(ours, control, { graph, before, wasInterrupted }) {
   const described = (outcome) => describeObjects(outcome, graph);
   // No tool carries a trigger or an ephemeral value from a failed command to the next.
   const hidden = ({ objects }) =>
-    wasInterrupted ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects)];
+    wasInterrupted ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
   // A control that loses a trigger between its stages keeps objects that the code wants replaced.
   const owesReplacements = lostTriggers(control.objects, before, graph).length > 0;
   const kept = (outcome) => (owesReplacements ? [] : keptData(outcome, before));
@@ -84,11 +84,13 @@ function lostTriggers(objects, before, graph) {
     .map(({ owner }) => `a trigger is lost for ${owner}`);
 }
 
-function splitSecrets(objects) {
+/** Two passwords that both are as they were `before` are not the work of this apply. */
+function splitSecrets(objects, before = []) {
+  const isOld = (object) => before.some(({ serial, secret }) => serial === object.serial && secret === object.secret);
   const users = objects.filter(({ secret }) => secret);
   return users.flatMap((one) =>
     users
-      .filter((other) => one.owner < other.owner && one.secret !== other.secret)
+      .filter((other) => one.owner < other.owner && one.secret !== other.secret && !(isOld(one) && isOld(other)))
       .map((other) => `the passwords differ in ${one.owner} and ${other.owner}`),
   );
 }
