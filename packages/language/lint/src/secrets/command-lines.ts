@@ -58,10 +58,12 @@ export function hasPositionalSecret(text: string): boolean {
 
 /** Whether the element at `index` is a password, if `list` is read as a command and its arguments. */
 export function isSecretArgument(list: readonly unknown[], index: number): boolean {
-  const [program, previous, own] = [list[0], list[index - 1], list[index]].map((each) =>
-    typeof each === "string" ? each : "",
-  );
-  if (own?.startsWith("-")) return hasPositionalSecret(`${program} ${own}`);
-  if (!previous?.startsWith("-")) return false;
+  const textOf = (each: unknown): string => (typeof each === "string" ? each : "");
+  const [previous, own] = [textOf(list[index - 1]), textOf(list[index])];
+  // A program can take three words, as `helm registry login` does.
+  const subcommands = list.slice(1, Math.min(index, 3)).filter((each) => /^[a-z][\w-]*$/.test(textOf(each)));
+  const program = [textOf(list[0]), ...subcommands].join(" ");
+  if (own.startsWith("-")) return hasPositionalSecret(`${program} ${own}`);
+  if (!previous.startsWith("-")) return false;
   return hasPositionalSecret(`${program} ${previous} ${own}`) && !hasPositionalSecret(`${program} ${previous}`);
 }

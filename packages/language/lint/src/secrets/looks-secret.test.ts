@@ -1,9 +1,13 @@
 import { expect, it } from "vitest";
-import { looksSecret } from "./looks-secret.js";
+import { looksSecret, nameOfElement } from "./looks-secret.js";
 
 it.each([
   ["a", "DB_PASSWORD", true],
   ["a", "dbPassword", true],
+  [btoa("ci:hush"), "auth", true],
+  [`_auth=${btoa("ci:hush")}`, "", true],
+  ["kubernetes", "auth", false],
+  ['["docker","run","-p","80:80"]', "", false],
   ["a", "signing.secret", true],
   ["", "password", false],
   ["true", "automountServiceAccountToken", false],
@@ -88,4 +92,14 @@ it("takes the ID of a known object for no secret, unless its name says so", () =
   expect(looksSecret(`zone ${zone}`, "comment")).toBe(true);
   expect(looksSecret(`zone ${zone}`, "comment", isKnownId)).toBe(false);
   expect(looksSecret(zone, "password", isKnownId)).toBe(true);
+});
+
+it.each([
+  ["docker login -u ci -p hush host", ["hush"]],
+  ["helm registry login -p hush host", ["hush"]],
+  ["sudo mysql -phush -h db", ["-phush"]],
+  ["docker run -p 80:80 app", []],
+])("finds the passwords in the list of arguments %s", (command, passwords) => {
+  const list = command.split(" ");
+  expect(list.filter((_, index) => nameOfElement(list, index, "") !== "")).toEqual(passwords);
 });

@@ -26,6 +26,7 @@ export function looksSecret(text: string, name = "", isKnownId: (word: string) =
   )
     return true;
   const decoded = base64.test(text) ? Buffer.from(text, "base64").toString() : "";
+  if (hasEncodedLogin(`${name}=${text}`)) return true;
   if (isReadableText(decoded)) return looksSecret(decoded, name, isKnownId);
   if (matchesKnownSecretFormat(decoded) || containsSecretAssignment(decoded)) return true;
   return stringsWithKeyNames(text, name).some(
@@ -86,6 +87,15 @@ function matchesKnownSecretFormat(text: string): boolean {
     furtherForms.some((form) => form.test(text)) ||
     hasPositionalSecret(text) ||
     matchesScannerRule(text)
+  );
+}
+
+const authSettings = /auth["']? ?[=:] ?["']?([a-z\d+/]{8,})/gi;
+
+/** Docker and npm keep `USER:PASSWORD` in base64 under `auth`. A short one does not look random. */
+function hasEncodedLogin(text: string): boolean {
+  return [...text.matchAll(authSettings)].some(([, encoded = ""]) =>
+    /^[\w.@$+-]+:[ -~]+\n?$/.test(Buffer.from(encoded, "base64").toString()),
   );
 }
 
