@@ -51,13 +51,18 @@ function contentOf(side: DiffNode): string {
   return traitsOf(side).join("\n");
 }
 
-/** From 0 to 1. The traits of a text are its lines. Values that become unknown do not count. */
+/**
+ * From 0 to 1. The traits of a text are its lines. Values that become unknown do not count, and neither do the zeros that
+ * the legacy SDK has stored for a block's unset arguments.
+ */
 function likeness(old: DiffNode, next: DiffNode): number {
   const unknown = traitsOf(next).flatMap((trait) =>
     trait.endsWith("=unknown") ? trait.slice(0, -"=unknown".length) : [],
   );
+  const isUnset = (trait: string): boolean =>
+    next.kind === "block" && /=(?:0|false)$/.test(trait) && !traitsOf(next).includes(trait);
   const isComparable = (trait: string): boolean =>
-    !unknown.some((path) => trait.startsWith(`${path}=`) || trait.startsWith(`${path}.`));
+    !isUnset(trait) && !unknown.some((path) => trait.startsWith(`${path}=`) || trait.startsWith(`${path}.`));
   const traits = (side: DiffNode) =>
     new Set(side.kind === "primitive" ? contentOf(side).split("\\n") : traitsOf(side).filter(isComparable));
   const [left, right] = [traits(old), traits(next)];

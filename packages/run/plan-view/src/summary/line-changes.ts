@@ -1,5 +1,5 @@
 import { formatCount } from "@landform/diagnostics";
-import type { DiffLine } from "../diff/diff-node.js";
+import { type DiffLine, hiddenValue } from "../diff/diff-node.js";
 import { shown, transition } from "./brief-values.js";
 import { importance } from "./importance.js";
 
@@ -80,6 +80,7 @@ function run(sign: "+" | "-", lines: readonly string[], line: number, above: rea
 }
 
 function rankOf(lines: readonly string[], rankOfCode: number): number {
+  if (lines.every((text) => text === hiddenValue)) return importance.hidden;
   return lines.every((text) => /^\s*(?:#|$)/.test(text)) ? importance.formatting : rankOfCode;
 }
 
