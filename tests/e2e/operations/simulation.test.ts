@@ -1,0 +1,25 @@
+// @module-tag long
+import { execFile } from "node:child_process";
+import process from "node:process";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { haveTerraform } from "../../support/sandbox.js";
+
+const script = fileURLToPath(new URL("../../../oracles/simulation/simulate.mjs", import.meta.url));
+
+/** Histories that end worse without a rule of the engine. The first 40 seeds have kept suffixes, passed names and split passwords. */
+const seeds = {
+  "a parent is renamed": 87,
+  "a child's parent is made again": 447,
+  "names shift under a suffix": 807,
+  "an old object is in use until the next round": 948,
+  "a trigger fires for a deferred object": 996,
+};
+
+it("ends no seeded history worse than the control", { timeout: 600_000 }, async ({ skip }) => {
+  skip(!haveTerraform, "needs terraform");
+  const args = [script, "1-40", ...Object.values(seeds).map(String)];
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, args).catch((failure) => failure);
+  expect(stdout + stderr).toMatch(/^45 histories: \d\d better, \d+ equal, 0 worse\.$/m);
+});
