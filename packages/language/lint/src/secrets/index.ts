@@ -9,5 +9,5 @@ export {
   stringsWithKeyNames,
 } from "./looks-secret.js";
 export { randomWords } from "./random-text.js";
-export { createLineScanner } from "./scan-lines.js";
+export { createLineScanner, looksSecretWhenDecoded } from "./scan-lines.js";
 export { isNamedSecret, isNameOfPublicValue } from "./secret-names.js";

@@ -1,6 +1,7 @@
 // Finds the lines of a script or a file of settings that have secrets. A line is judged together with those that introduce it.
 
 import { looksSecret } from "./looks-secret.js";
+import { hasLoneUuid } from "./random-text.js";
 import { isNamedSecret, isNameOfPublicValue } from "./secret-names.js";
 
 /** Returns a test of whether the line at an index looks secret. The costly rules run only on the lines that are tested. */
@@ -13,6 +14,11 @@ export function createLineScanner(lines: readonly string[]): (index: number) => 
   };
 }
 
+/** As `looksSecret`, but a UUID counts too unless `name` calls it an ID, because some services issue UUIDs as keys. */
+export function looksSecretWhenDecoded(text: string, name: string): boolean {
+  return looksSecret(text, name) || (hasLoneUuid(text) && !isNameOfPublicValue(name));
+}
+
 /** A name and the literal after it, as in `password x`, `<password>x` and `define('PASSWORD', 'x')`. */
 const namedLiterals =
   /(?<![\w./$-]|\$\{)(\w[\w.-]*)(?=["'\]]*([ \t=>,(]+|:[ \t]+)(?:'([^']+)|"([^"$][^"]*)|([^\s"'`$=>,(<|&\\-][^\s<]*)))/g;
@@ -23,7 +29,7 @@ function hasSecret(line: string): boolean {
   const name = settingName.exec(line)?.[1] ?? "";
   const isComment = line.trimStart().startsWith("#");
   return (
-    looksSecret(line, isNameOfPublicValue(name) ? name : "") ||
+    looksSecretWhenDecoded(line, isNameOfPublicValue(name) ? name : "") ||
     (/\b(?:echo|printf) /.test(line) && namesSecret(writtenFile.exec(line)?.[1])) ||
     [...line.matchAll(namedLiterals)].some(
       ([, word = "", gap, ...literal]) => !(isComment && gap === " ") && isNamedSecret(literal.join(""), word),

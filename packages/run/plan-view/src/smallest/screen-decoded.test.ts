@@ -21,6 +21,7 @@ function viewsOf(before, after) {
   return [JSON.stringify(changedLeaves(item.shortDiff())), item.shortText(plain), JSON.stringify(diffRows(item))];
 }
 
+const uuid = "9cf680c6-fa09-4d14-810f-dd2cfe662b42";
 const script = (part, image) => `#!/bin/sh\n${part}\ndocker run ${image}\n`;
 const yaml = (part, image) => `#cloud-config\n${part}\nimage: ${image}\n`;
 const json = (part, image) => `{${part}${part && ","} "image": "${image}"}`;
@@ -51,6 +52,8 @@ describe.each([
   ["password: |\n  hush", script],
   ["kubectl apply -f - <<EOF\nkind: Secret\nstringData:\n  a: hush\nEOF", script],
   ["-----BEGIN EC PRIVATE KEY-----\nhush\n-----END EC PRIVATE KEY-----", script],
+  [`FLAGS=hush-${uuid}`, script],
+  [`"flags": "hush-${uuid}"`, json],
   ["chpasswd:\n  list: |\n    root:hush", yaml],
   ["env:\n- name: DB_PASSWORD\n  value: hush", yaml],
   ["runcmd:\n- [login, --password, hush]", yaml],
@@ -78,6 +81,8 @@ it.each([
   "run -v /run/secrets:/s IMAGE",
   'run -e TOKEN="$TOKEN" IMAGE',
   "TOKEN=$(fetch IMAGE)",
+  `TENANT_ID=${uuid}/IMAGE`,
+  `run IMAGE arn:aws:kms:eu-west-1:1:key/${uuid}`,
   "# The token comes from IMAGE",
 ])("shows the change in %j", (text) => expectOnlyImage((_, image) => `#!/bin/sh\n${text.replace("IMAGE", image)}\n`));
 

@@ -1,6 +1,12 @@
 // The full plan shows base64 only encoded, so a view that decodes it must not reveal a secret that nothing marks.
 import { formatJson, type Json } from "@landform/json-output";
-import { createLineScanner, isNamedSecret, looksSecret, nameOfElement } from "@landform/lint/secrets";
+import {
+  createLineScanner,
+  isNamedSecret,
+  looksSecret,
+  looksSecretWhenDecoded,
+  nameOfElement,
+} from "@landform/lint/secrets";
 import { type DiffLine, type DiffNode, hiddenValue, type TextDiff } from "../diff/diff-node.js";
 import { isKubernetesSecret, nameOf, partsOf, primitiveOf, sideOf, withParts } from "./sides.js";
 
@@ -81,7 +87,7 @@ function screenPrimitive(node: Extract<DiffNode, { readonly kind: "primitive" }>
     return { ...node, before: withoutSecretLines(node.before), after: withoutSecretLines(node.after) };
   const name = names.at(-1) ?? "";
   const isSecret = (text: string): boolean =>
-    text !== "null" && (looksSecret(text, name) || (/\s/.test(text) && createLineScanner([text])(0)));
+    text !== "null" && (looksSecretWhenDecoded(text, name) || (/\s/.test(text) && createLineScanner([text])(0)));
   return texts.some(isSecret) ? hidden(node) : node;
 }
 
