@@ -17,12 +17,22 @@ export function templateLineOf(template: string, rendered: string, line: number)
     depth += source.match(/%\{~?\s*(?:if|for)\b/g)?.length ?? 0;
     const isCertain = depth === 0;
     depth -= source.match(/%\{~?\s*end(?:if|for)\b/g)?.length ?? 0;
-    const fragments = source.trim().split(/[$%]\{[^}]*\}/);
+    const fragments = fragmentsOf(source);
     return fits(fragments, result.trim()) ? { line: at + 1, literal: fragments.join(" "), isCertain } : [];
   });
   const inPlace = sources.length === results.length && candidates.find((each) => each.line === line);
-  const [best, rival] = candidates.sort((a, b) => b.literal.length - a.literal.length);
+  // Equal lines, such as `enabled: true`, are told apart by the lines above them.
+  const fitAbove = (candidate: TemplateLine): number =>
+    [1, 2, 3].filter((distance) =>
+      fits(fragmentsOf(sources[candidate.line - 1 - distance] ?? ""), results[line - 1 - distance]?.trim() ?? ""),
+    ).length;
+  const [best, rival] = candidates.sort((a, b) => b.literal.length - a.literal.length || fitAbove(b) - fitAbove(a));
   return inPlace || (best && { ...best, isCertain: best.isCertain && rival === undefined });
+}
+
+/** The literal parts of a template's line. */
+function fragmentsOf(source: string): readonly string[] {
+  return source.trim().split(/[$%]\{[^}]*\}/);
 }
 
 /** Whether `text` is `fragments` with anything between them. */
