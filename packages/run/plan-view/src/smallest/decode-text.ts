@@ -71,7 +71,7 @@ function toJson(node: YamlNode | undefined, reading: Reading, depth: number): Js
 /** Helm accepts a key twice. The first value is kept under another name, so that no change is lost. */
 function addEntry(entries: Map<string, Json>, key: string, value: Json): void {
   const earlier = entries.get(key);
-  if (earlier !== undefined) entries.set(`earlier ${key}`, earlier);
+  if (earlier !== undefined) entries.set(`${key} (duplicate key)`, earlier);
   entries.set(key, value);
 }
 

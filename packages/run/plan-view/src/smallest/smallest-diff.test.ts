@@ -36,7 +36,7 @@ it.each([
   ['v line 1 - "#cloud-config"', "#cloud-config\na: 1\n", "a: 1\n"],
   ['v line 1 "a: !Ref x" → "a: !Sub x"', "a: !Ref x\n", "a: !Sub x\n"],
   ['v line 1 "a: 1" → "a: 2"', `a: 1\n${long}`, `a: 2\n${long}`],
-  ['v.a 2 → 4; v["earlier a"] 1 → 3', "a: 1\na: 2\n", "a: 3\na: 4\n"],
+  ['v.a 2 → 4; v["a (duplicate key)"] 1 → 3', "a: 1\na: 2\n", "a: 3\na: 4\n"],
   ['v line 2 "Level debug" → "Level info"', "[A]\n  Level    debug\n", "[A]\n  Level    info\n"],
   ['v line 1 + "[A]\\nb\\nc\\nd" (4 lines)', "[A]\nx\n", "[A]\nb\nc\nd\n[A]\nx\n"],
   ["v (only the order differs)", [a, b], [b, a]],

@@ -1,3 +1,5 @@
+import { groupBy } from "@landform/diagnostics";
+
 /** The order in which changes are kept where not all fit. */
 export const importance = {
   /** A new wildcard such as `*` or `iam:*`. */
@@ -14,19 +16,29 @@ export const importance = {
   computed: 8,
 };
 
-/** Each attribute gets one change with a value before any gets two, so that a long document does not displace a version. */
-export function mostImportantFirst<Leaf extends { readonly path: string; readonly rank: number }>(
-  leaves: readonly Leaf[],
-): readonly Leaf[] {
-  const seen = new Set<string>();
-  const [leading, others]: [Leaf[], Leaf[]] = [[], []];
-  for (const leaf of leaves.toSorted((a, b) => a.rank - b.rank)) {
-    const attribute = attributeOf(leaf.path);
-    const leads = leaf.rank === importance.everything || (leaf.rank <= importance.hidden && !seen.has(attribute));
-    (leads ? leading : others).push(leaf);
-    seen.add(attribute);
-  }
-  return [...leading, ...others];
+interface RankedLeaf {
+  readonly path: string;
+  readonly name: string;
+  readonly rank: number;
+}
+
+/**
+ * Each attribute gets one change with a value before any gets two, so that a long document does not displace a version.
+ * The same then holds for each list, so that a policy's actions do not displace its condition.
+ */
+export function mostImportantFirst<Leaf extends RankedLeaf>(leaves: readonly Leaf[]): readonly Leaf[] {
+  const sorted = leaves.toSorted((a, b) => a.rank - b.rank);
+  const withValues = sorted.filter(({ rank }) => rank <= importance.hidden);
+  const firstOfEach = (keyOf: (leaf: Leaf) => string): readonly Leaf[] =>
+    [...groupBy(withValues, keyOf).values()].flatMap((alike) => alike.slice(0, 1));
+  const ordered = new Set([
+    ...sorted.filter(({ rank }) => rank === importance.everything),
+    ...firstOfEach(({ path }) => attributeOf(path)),
+    ...sorted.filter(({ rank }) => rank === importance.wildcard),
+    ...firstOfEach(({ name, rank }) => `${rank} ${name}`),
+    ...sorted,
+  ]);
+  return [...ordered];
 }
 
 /** The first step of a path. */

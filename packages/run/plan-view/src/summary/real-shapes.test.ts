@@ -119,6 +119,13 @@ it.each([
   expect(linesOf(edit(before, after))[0]).toMatch(/^a.b: v line \d/);
 });
 
+it("shows a removed condition before the second of many removed actions", () => {
+  const before = { Action: ["kept", ...times(20, (index) => `a${index}`)], Condition: { team: "ops" } };
+  expect(linesOf(edit(before, { Action: ["kept"] }))).toEqual([
+    'a.b: v.Action - "a0", v.Condition.team "ops" → null, v.Action - "a1" and 18 more',
+  ]);
+});
+
 it("cuts a long diff by importance, and counts the rest", () => {
   const added = Object.fromEntries(times(900, (index) => [`k${index}`, "new"]));
   const change = { before: { v: { k500: "old" }, version: "1" }, after: { v: added, version: "2" } };
