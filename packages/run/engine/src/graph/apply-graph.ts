@@ -4,6 +4,7 @@ import type { GraphRecipe } from "./build-graph.js";
 import { connectChecks } from "./ordering/connect-checks.js";
 import { connectConditional } from "./ordering/connect-conditional.js";
 import { connectDestroys } from "./ordering/connect-destroys.js";
+import { connectHeirs } from "./ordering/connect-heirs.js";
 import { connectInstanceActions } from "./ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "./ordering/connect-own-instances.js";
 import { connectProgramChecks } from "./ordering/connect-program-checks.js";
@@ -34,6 +35,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectInstanceActions,
       connectConditional,
       connectProgramChecks,
+      connectHeirs,
       dropIdleProviders,
       keepForDestroyChanges,
     },

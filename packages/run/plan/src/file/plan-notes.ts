@@ -3,7 +3,10 @@ import { isVariableSource } from "../variable-source.js";
 import type { ArchiveEntry } from "./archive.js";
 
 /** What a plan says beyond Terraform's format. An apply is right without it, and the other tools ignore the entry that holds it. */
-export type PlanNotes = Pick<Plan, "unreadObjects" | "skippedRefresh" | "variableSources" | "confirmedChecks">;
+export type PlanNotes = Pick<
+  Plan,
+  "unreadObjects" | "skippedRefresh" | "mayFollowRound" | "variableSources" | "confirmedChecks"
+>;
 
 const name = "landform.json";
 const version = 1;
@@ -12,11 +15,13 @@ const version = 1;
 export function notesEntries({
   unreadObjects,
   skippedRefresh,
+  mayFollowRound,
   variableSources,
   confirmedChecks,
 }: PlanNotes): readonly ArchiveEntry[] {
   const notes = {
     unread_objects: unreadObjects,
+    may_follow_round: mayFollowRound,
     skipped_refresh: skippedRefresh,
     variable_sources: variableSources && Object.fromEntries(variableSources),
     confirmed_checks: confirmedChecks,
@@ -38,6 +43,7 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
     ...(sources.length > 0 && { variableSources: new Map(sources) }),
     ...("unread_objects" in notes &&
       typeof notes.unread_objects === "number" && { unreadObjects: notes.unread_objects }),
+    ...("may_follow_round" in notes && notes.may_follow_round === true && { mayFollowRound: true }),
     ...("skipped_refresh" in notes && notes.skipped_refresh === true && { skippedRefresh: true }),
     ...("confirmed_checks" in notes &&
       Array.isArray(notes.confirmed_checks) && { confirmedChecks: notes.confirmed_checks.map(String) }),

@@ -104,6 +104,18 @@ describe("an edit that makes the keys of an existing object unknown", () => {
     expect([...(await twoRounds(config(2))), await round(config(2))]).toEqual([...want, ""]);
   });
 
+  it.each([
+    ["a renamed block", (v) => `resource "test_object" "v${v}" { name = "old" }`, "create old"],
+    ["shifted names", (v) => object("old", `fixed = ${v}`) + object("heir", `fixed = ${v - 1}`), "create heir"],
+  ])("frees a name before its heir is created: %s", async (_, config, creation) => {
+    const { options, round, twoRounds } = project();
+    await twoRounds(source(1) + user() + config(1));
+    options.cloud.failing.add("destroy old");
+    expect((await twoRounds(source(2) + user() + config(2))).join()).not.toContain(creation);
+    options.cloud.failing.clear();
+    expect(await round(source(2) + user() + config(2))).toContain(creation);
+  });
+
   it("leaves a deferred import out of the state", async () => {
     const { options, round, twoRounds } = project();
     await twoRounds(source(1) + user());
