@@ -1,11 +1,18 @@
 import type { Path } from "@landform/cty";
 import { DiagnosticList, memoize, type SourceRange } from "@landform/diagnostics";
-import { type Body, partialContentOf } from "@landform/hcl";
+import { type Block, type Body, partialContentOf } from "@landform/hcl";
 import { type Part, partAt } from "./part-at.js";
 import { selectorOf } from "./selector.js";
 
+export interface WrittenPlace {
+  readonly range: SourceRange;
+  readonly part?: Part;
+  /** If the path names all nested blocks of one type, those blocks. `range` is the header of the first. */
+  readonly blocks?: readonly Block[];
+}
+
 /** Where a block says what is at `path`, with the expression if it is an argument; `undefined` where it says nothing of it. */
-export function writtenAt(body: Body, path: Path): { readonly range: SourceRange; readonly part?: Part } | undefined {
+export function writtenAt(body: Body, path: Path): WrittenPlace | undefined {
   const [first, ...inner] = path;
   if (first?.kind !== "attribute") return undefined;
   const { attributes, blocks } = contentNamed(body, first.name);
@@ -19,6 +26,7 @@ export function writtenAt(body: Body, path: Path): { readonly range: SourceRange
   if (block === undefined) return undefined;
   const dynamic = candidates.find(({ type }) => type === "dynamic");
   if (dynamic !== undefined) return { range: dynamic.headerRange };
+  if (inner.length === 0) return { range: block.headerRange, blocks: candidates };
   const [index] = selectorOf(inner);
   if (typeof index !== "number") return writtenAt(block.body, inner) ?? { range: block.headerRange };
   const element = candidates[index] ?? block;

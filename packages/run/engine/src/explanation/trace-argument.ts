@@ -8,6 +8,7 @@ import { changedLeaves, leavesAt, stepsOf } from "./changed-leaves.js";
 import { outcomeOf } from "./evaluations.js";
 import type { Explaining } from "./explaining.js";
 import { contextAt, traceExpression, traceUses } from "./find-origins.js";
+import { firstNewBlock } from "./new-block.js";
 import { withProgramOrigins } from "./program-origins.js";
 import { type Names, type NestedArgument, namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
@@ -82,9 +83,11 @@ function traceInBody(
   if (found.part !== undefined)
     return { written: traceExpression(found.part, place, explaining), isNull: isNull({ context, ...found.part }) };
   const nested = usesInBlocks(body, names(), context, "some");
+  const before = explaining.compared?.before;
+  const range = (found.blocks && before && firstNewBlock(found.blocks, before, context)?.headerRange) ?? found.range;
   const written = {
-    range: found.range,
-    origins: withProgramOrigins(found.range, traceUses(nested.uses, place, explaining), explaining.compared, (known) =>
+    range,
+    origins: withProgramOrigins(range, traceUses(nested.uses, place, explaining), explaining.compared, (known) =>
       traceUses(known, place, explaining),
     ),
   };

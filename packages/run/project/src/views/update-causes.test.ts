@@ -185,3 +185,8 @@ it("follows a data source to the argument that has the new value", async () => {
   const summary = await summaryAfter({ "logs:Get": "logs:Put" });
   expect(summary.match(/policy\.tf.*/g)).toEqual(["policy.tf:2  data.demo_policy.logs.json (may be the cause)"]);
 });
+
+it("names an inserted block, and not the first of its type", async () => {
+  const summary = await summaryAfter({ 'note = "http"\n  }': 'note = "http"\n  }\n  rule {\nport = 443\n}' });
+  expect(summary.match(/main\.tf:\d+/g)).toEqual(["main.tf:28"]);
+});
