@@ -94,6 +94,20 @@ describe("an edit that makes the keys of an existing object unknown", () => {
       want: [expect.stringContaining("destroy source"), ""],
     },
     {
+      name: "a second source waits for the value that may replace it",
+      config: (v) =>
+        source(v) +
+        user() +
+        object(
+          "disk",
+          "value = 1",
+          "fixed = test_object.source.result.count",
+          'provisioner "local-exec" { command = "format" }',
+        ) +
+        object("mount", "count = test_object.disk.result"),
+      want: ["update source", ""],
+    },
+    {
       name: "a new object may need the name of one that waits",
       config: (v) => source(v) + user() + (v === 1 ? "" : object("heir")),
       want: ["update source", "create heir"],

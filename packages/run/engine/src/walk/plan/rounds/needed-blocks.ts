@@ -15,7 +15,7 @@ import { withChecksNeeded } from "../../../graph/program-checks.js";
 import { isOfResource } from "../../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../../graph/vertex.js";
 import { valueAt } from "../../../resource/value-at.js";
-import { acts, blockOf, destructionOf, mayProveNeedless, type Round, storedObject } from "./round.js";
+import { acts, blockOf, dependenciesOf, destructionOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
 
 /**
@@ -26,7 +26,7 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
   const graph = withChecksNeeded(round.graph);
   const needed = new Set<string>();
   const destructions = round.run.results.changes.filter((change) => destructionOf(change, round) === "early");
-  let added = unknownSources(round);
+  let added = firstSources(unknownSources(round), round);
   while (added.length > 0) {
     const upstream = reachable(
       graph,
@@ -67,6 +67,16 @@ function stringsIn(value: Value = dynamicNull): readonly string[] {
     return true;
   });
   return strings;
+}
+
+/** Leaves out the sources behind a replacement that may prove needless once another source has been applied. */
+function firstSources(sources: readonly string[], round: Round): readonly string[] {
+  const { changes } = round.run.results;
+  const updated = new Set(changes.filter(({ change }) => change.action === "update").map(blockOf));
+  const updatedSources = new Set(sources.filter((name) => updated.has(name)));
+  const followsSource = (name: string): boolean => dependenciesOf(name, round).some((each) => updatedSources.has(each));
+  const undecided = new Set(changes.filter(mayProveNeedless).map(blockOf).filter(followsSource));
+  return sources.filter((name) => ![name, ...dependenciesOf(name, round)].some((each) => undecided.has(each)));
 }
 
 function unknownSources(round: Round): readonly string[] {
