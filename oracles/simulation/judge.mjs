@@ -44,6 +44,9 @@ export function findWorse(ours, control, { graph, before, wasInterrupted }) {
   ];
 }
 
+/** Whether a fault is one that staging with -target causes, and that a single apply does not. */
+export const isHarmOfStaging = (fault) => /^(a trigger is lost|two new passwords)/.test(fault);
+
 export function isBetter(ours, control, { before }) {
   if (flawsOf(ours).length > 0) return false;
   return flawsOf(control).length > 0 || keptData(ours, before).length > keptData(control, before).length;
@@ -91,6 +94,9 @@ function splitSecrets(objects, before = []) {
   return users.flatMap((one) =>
     users
       .filter((other) => one.owner < other.owner && one.secret !== other.secret && !(isOld(one) && isOld(other)))
-      .map((other) => `the passwords differ in ${one.owner} and ${other.owner}`),
+      .map(
+        (other) =>
+          `${isOld(one) || isOld(other) ? "an old and a new password" : "two new passwords"} differ in ${one.owner} and ${other.owner}`,
+      ),
   );
 }

@@ -1,5 +1,5 @@
 // Plays one history. Each commit is applied by landform and by the control from the same start, and landform's result goes on.
-import { findWorse, flawsOf, isBetter } from "./judge.mjs";
+import { findWorse, flawsOf, isBetter, isHarmOfStaging } from "./judge.mjs";
 import { createQueue, furtherOrders, orderOf } from "./orders.mjs";
 import { isWrite } from "./plan-limits.mjs";
 import { applyWithControl, applyWithLandform } from "./ways.mjs";
@@ -7,8 +7,9 @@ import { applyWithControl, applyWithLandform } from "./ways.mjs";
 /** How long each program needs to start all the calls that it can. */
 const quietMs = { landform: 1, terraform: 5 };
 
-/** Terraform has these errors too. Another may come from a check of landform's that no setting turns off. */
-const sharedError = /The cloud says|Invalid for_each|Moved resource instances excluded|inconsistent/;
+/** Terraform has these errors too, or only rounds have them. Another may come from a check that no setting turns off. */
+const sharedError =
+  /The cloud says|Invalid for_each|Moved resource instances excluded|inconsistent|Ephemeral value would differ/;
 
 const signsOfAdditions = /only if|deferred|round/i;
 
@@ -50,11 +51,14 @@ class CommitTrial {
     const context = { graph: commit.graph, before, wasInterrupted: this.#troubledCall !== undefined };
     const options = { control: ours.error === undefined || sharedError.test(ours.error) ? control : "terraform" };
     let reference = await this.#runControl(options, orderOf(seed));
-    if (way === "rounds" && commit.graph.inner && flawsOf(reference).length > 0) {
+    let faults = findWorse(ours, reference, context);
+    // A provider that waits for its settings is compared with a staged control. But it must not do the harm that staging does.
+    const mayStage = way === "rounds" && commit.graph.inner && !faults.some(isHarmOfStaging);
+    if (mayStage && faults.length + flawsOf(reference).length > 0) {
       options.stagesProvider = true;
       reference = await this.#runControl(options, orderOf(seed));
+      faults = findWorse(ours, reference, context);
     }
-    let faults = findWorse(ours, reference, context);
     for (const order of furtherOrders(seed, ours.calls)) {
       if (faults.length === 0) break;
       const again = findWorse(ours, await this.#runControl(options, order, 10), context);

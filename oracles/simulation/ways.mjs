@@ -37,19 +37,17 @@ export async function applyWithLandform(world, way, { graph, isSaved, parallelis
 export async function applyWithControl(world, { control, stagesProvider }, { graph }, requested) {
   writeFiles(world.directory, { "landform.hcl": "conditional_replacements = false\n" });
   let remaining = requested;
-  const apply = async (target) => {
-    const flags = [...replaceFlags(remaining), ...(target ? [`-target=${addressOf(nodeOf(graph, target))}`] : [])];
+  const apply = async (targets = []) => {
+    const flags = [...replaceFlags(remaining), ...targets.map((id) => `-target=${addressOf(nodeOf(graph, id))}`)];
     const result = await world[control](["apply", "-auto-approve", unlocked, ...flags]);
     remaining = remaining.filter((address) => !result.stdout.includes(`${address}: Creation complete`));
     return result;
   };
   const staged = new Set();
   for (let targets = stagesProvider ? [graph.inner.node] : []; ; ) {
-    for (const target of targets) {
-      staged.add(target);
-      const result = await apply(target);
-      if (result.code !== 0) return result;
-    }
+    for (const target of targets) staged.add(target);
+    const stage = targets.length > 0 ? await apply(targets) : undefined;
+    if (stage !== undefined && stage.code !== 0) return stage;
     const result = await apply();
     const hasUnknownKeys = ({ label }) =>
       result.stderr.includes("Invalid for_each") && result.stderr.includes(`"${label}":`);
