@@ -8,5 +8,6 @@ export interface LifecycleRuleConfig {
   readonly ignoreChanges: Expression | undefined;
   readonly preventDestroy: Expression | undefined;
   readonly createBeforeDestroy: Expression | undefined;
+  readonly allowSharedDestroy: Expression | undefined;
   readonly range: SourceRange;
 }

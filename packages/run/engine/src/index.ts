@@ -45,6 +45,8 @@ export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";
 export { identityFromArguments } from "./resource/identity-from-arguments.js";
+export { compareObjects } from "./shared-objects/compare-objects.js";
+export { proofOfData } from "./shared-objects/proof.js";
 export { sharedObjectProblems } from "./shared-objects/report-collisions.js";
 export { type TestRequest, test } from "./test-runs/test.js";
 export type {

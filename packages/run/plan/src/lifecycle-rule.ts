@@ -7,6 +7,8 @@ export interface LifecycleRule {
   readonly ignoreChanges: readonly IgnoredPath[] | "all";
   readonly preventDestroy: boolean;
   readonly createBeforeDestroy: boolean;
+  /** Only planning needs it, so a saved plan does not have it. */
+  readonly allowSharedDestroy?: boolean;
 }
 
 /** A part of a resource, such as `rule[*].tags["a"]`. */

@@ -46,12 +46,21 @@ export interface Plan {
   readonly confirmedChecks?: readonly string[];
   /** The objects that a provider with unknown settings has reported as gone. The apply reads them again. */
   readonly doubtedObjects?: readonly DoubtedObject[];
+  /** What planning has learnt from the providers, to tell whether two objects are one. It is never saved or shown. */
+  readonly providerFacts?: ProviderFacts;
   readonly relevantAttributes: readonly RelevantAttribute[];
   /** State when planning began, after schema upgrades and moves. */
   readonly previousRunState: State;
   /** State after refreshing: what the changes start from. */
   readonly priorState: State;
   readonly backend: PlanBackend;
+}
+
+interface ProviderFacts {
+  /** By each resource type of which the plan destroys an object. */
+  readonly requiredArguments: ReadonlyMap<string, readonly string[]>;
+  /** The servers that each provider's settings name, by `formatAbsProviderInstance`. They may include secrets. */
+  readonly endpoints: ReadonlyMap<string, string>;
 }
 
 export interface DoubtedObject {

@@ -26,7 +26,12 @@ export async function loadLifecycleRules(
 }
 
 const schema: BodySchema = {
-  attributes: [{ name: "ignore_changes" }, { name: "prevent_destroy" }, { name: "create_before_destroy" }],
+  attributes: [
+    { name: "ignore_changes" },
+    { name: "prevent_destroy" },
+    { name: "create_before_destroy" },
+    { name: "allow_shared_destroy" },
+  ],
   blocks: [],
 };
 
@@ -48,6 +53,7 @@ function decodeRule(block: Block, diags: DiagnosticSink): LifecycleRuleConfig | 
     ignoreChanges: attributes.get("ignore_changes")?.expression,
     preventDestroy: attributes.get("prevent_destroy")?.expression,
     createBeforeDestroy,
+    allowSharedDestroy: attributes.get("allow_shared_destroy")?.expression,
     range,
   };
 }

@@ -25,7 +25,8 @@ export function checkSharedObjects(plans: readonly RootPlan[], run: RootsRun): r
 }
 
 function withAdviceForRemovedRoot(diagnostic: Diagnostic): Diagnostic {
+  if (diagnostic.severity !== "error") return diagnostic;
   const note =
-    "This root has been removed, so run the command in a checkout that still has it. To keep all of its objects instead, set destroy = false in its removed block.";
+    "This root has been removed, so run the command in a checkout that still has it. To keep all of its objects instead, set destroy = false in its removed block. To allow the deletion, write the rule for the other address, in the other root.";
   return { ...diagnostic, note };
 }

@@ -14,8 +14,8 @@ const computed = () => attr.string({ computed: true, useStateForUnknown: true })
 function openCloud(dialect = tofu) {
   const objects = new Set();
   let serial = 0;
-  const define = (type, results, more = {}) => {
-    const keyOf = ({ name }, account) => `${type} ${account} ${name}`;
+  const define = (type, results, { kind = type, schema, whenGone, ...more } = {}) => {
+    const keyOf = ({ name, member }, account) => `${kind} ${account} ${name} ${member}`;
     return defineResource({
       type,
       ...more,
@@ -27,13 +27,14 @@ function openCloud(dialect = tofu) {
         id: computed(),
         arn: attr.string({ optional: true, computed: true, useStateForUnknown: true }),
         self_link: computed(),
+        ...schema,
       },
       create({ planned, config, client: account }) {
         objects.add(keyOf(planned, account));
         return { ...planned, arn: config.arn, self_link: null, id: planned.name, ...results(planned, account) };
       },
       update: ({ planned }) => planned,
-      read: ({ prior, client }) => (objects.has(keyOf(prior, client)) ? prior : undefined),
+      read: ({ prior, client }) => (objects.has(keyOf(prior, client)) ? prior : whenGone?.(prior)),
       delete: ({ prior, client }) => void objects.delete(keyOf(prior, client)),
     });
   };
@@ -42,8 +43,8 @@ function openCloud(dialect = tofu) {
     defineProvider({
       name: "test",
       version: "1.0.0",
-      schema: { account: attr.string({ optional: true }) },
-      configure: ({ config }) => config.account ?? "1",
+      schema: { account: attr.string({ optional: true }), endpoint: attr.string({ optional: true }) },
+      configure: ({ config }) => config.endpoint ?? config.account ?? "1",
       resources: [
         define("test_topic", withArn),
         define("test_topic_v2", withArn),
@@ -51,6 +52,17 @@ function openCloud(dialect = tofu) {
         define("test_network", ({ name }, account) => ({ self_link: `https://cloud.test/${account}/${name}` })),
         define("test_group", ({ name }, account) => ({ id: `/subscriptions/${account}/resourceGroups/${name}` })),
         define("test_rule", () => ({}), { identity: { attributes: { name: "required" } } }),
+        define("test_grant", () => ({}), {
+          identity: { attributes: { name: "required" } },
+          schema: { member: attr.string({ optional: true }) },
+        }),
+        define("test_topic_member", (...args) => ({ ...withArn(...args), id: "other" }), { kind: "test_topic" }),
+        define("test_bucket", ({ name }) => withArn({ name }, "1")),
+        define("test_server", () => withArn({ name: "i-123" }, "1")),
+        define("test_policy", () => ({}), {
+          schema: { note: attr.string({ required: true }) },
+          whenGone: (prior) => ({ ...prior, note: "" }),
+        }),
         define("test_plain", () => ({})),
         define("test_attachment", () => ({ id: `attachment-${++serial}` })),
         define("test_version", () => ({ arn: "arn:aws:secrets:north:1:parent" })),
@@ -60,8 +72,8 @@ function openCloud(dialect = tofu) {
   );
   let state = emptyState;
   const standings = [];
-  async function run(source, request = {}) {
-    const files = { "main.tf": source, "m/main.tf": block("topic", "a") + block("plain", "a") };
+  async function run(source, { rules = "", ...request } = {}) {
+    const files = { "main.tf": source, "landform.hcl": rules, "m/main.tf": block("topic", "a") + block("plain", "a") };
     const context = { ...(await contextFor(files, new TestCloud(), dialect)), providers: { get: () => provider } };
     const planned = await plan(context, { ...planRequest, priorState: state, ...request });
     if (hasErrors(planned.diagnostics)) return planned.diagnostics;
@@ -84,12 +96,14 @@ const block = (type, label, rest = "", name = "x") =>
 const refused = "Object is still declared at another address";
 const warned = "Two addresses hold one object";
 const lost = "Deletion removed an object that is still declared";
-const otherAccount = 'provider "test" {\nalias = "other"\naccount = "2"\n}\n';
+const otherAccount =
+  'provider "test" {\nalias = "far"\nendpoint = "https://far.test"\n}\nprovider "test" {\nalias = "other"\naccount = "2"\n}\n';
 
 describe("a plan", () => {
   test.each([
     ["topic", "topic", tofu],
     ["topic", "topic_v2", tofu],
+    ["topic", "topic_member", tofu],
     ["network", "network", tofu],
     ["group", "group", tofu],
     ["rule", "rule", tofu],
@@ -145,6 +159,7 @@ describe("a plan", () => {
   const target = 'arn = "arn:aws:sns:north:1:target"';
   test.each([
     ["one name in two accounts", block("rule", "a"), block("rule", "b", "provider = test.other")],
+    ["one ARN at two endpoints", block("bucket", "a"), block("bucket", "b", "provider = test.far")],
     ["an equal id", block("plain", "a"), block("plain", "b", "provider = test.other")],
     ["the ARN of a parent", block("version", "a"), block("version", "b", "", "y")],
     ["the ID of a parent", block("link", "a", parent), block("link", "b", `${parent}\nprovider = test.other`)],
@@ -161,6 +176,37 @@ describe("a plan", () => {
     expect(await cloud.text(otherAccount + second)).toBe("");
   });
 
+  test("deletes one of two objects that have one identity and different values", async () => {
+    const cloud = openCloud();
+    const stays = block("grant", "b", 'member = "stays"');
+    await cloud.text(block("grant", "a", 'member = "leaves"') + stays);
+    expect(await cloud.summaries(stays)).toEqual([warned]);
+    expect([...cloud.objects]).toEqual(["test_grant 1 x stays"]);
+  });
+
+  test.each([
+    ["topic", "", warned],
+    ["rule", "", warned],
+    ["group", "", warned],
+    ["server", "", refused],
+    ["topic", "lifecycle { create_before_destroy = true }", refused],
+  ])("replaces a shared %s only if that creates it again: %s", async (type, rest, want) => {
+    const cloud = openCloud();
+    const code = block(type, "a", rest) + block(type, "b");
+    await cloud.text(code);
+    expect(await cloud.summaries(code, { forceReplace: [`test_${type}.a`] })).toEqual([want]);
+    expect(cloud.objects.size).toBe(1);
+  });
+
+  test("prints rules that allow the deletion, which the apply still checks across types", async () => {
+    const cloud = openCloud();
+    const stays = block("topic_member", "b");
+    await cloud.text(block("topic", "a", 'for_each = toset(["*.x", "y"])') + stays);
+    const rules = (await cloud.text(stays)).match(/lifecycle ".*/g);
+    expect(await cloud.summaries(stays, { rules: rules[0] })).toEqual([refused]);
+    expect(await cloud.summaries(stays, { rules: rules.join("\n") })).toEqual([warned, lost]);
+  });
+
   test("accepts a moved block and a replacement under the same name", async () => {
     const cloud = openCloud();
     await cloud.text(block("rule", "a"));
@@ -171,6 +217,21 @@ describe("a plan", () => {
 });
 
 describe("an apply", () => {
+  test.each(["plain", "policy"])("blames no deletion for a %s that was absent before", async (type) => {
+    const cloud = openCloud();
+    const stays = block(type, "b", 'note = "read"');
+    await cloud.text(block(type, "a", 'note = "read"') + stays);
+    cloud.objects.clear();
+    expect(await cloud.text(stays, { refresh: false })).toBe("");
+  });
+
+  test("finds a loss that the provider reports as an empty object", async () => {
+    const cloud = openCloud();
+    const stays = block("policy", "b", 'note = "read"');
+    await cloud.text(block("policy", "a", 'note = "write"') + stays);
+    expect(await cloud.text(stays)).toContain('test_policy.b has lost its "note" after test_policy.a was destroyed');
+  });
+
   test.each(["plain", "attachment"])("finds that a deletion has hit another %s", async (type) => {
     const cloud = openCloud();
     await cloud.text(block(type, "a") + block(type, "b"));

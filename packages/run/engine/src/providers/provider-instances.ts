@@ -27,6 +27,8 @@ export interface ConfiguredProvider {
 export class ProviderInstances {
   /** Provisioner plugins are closed together with the providers. */
   readonly provisioners: ProvisionerInstances;
+  /** The servers that each configured instance names in its settings, by `formatAbsProviderInstance`. */
+  readonly endpoints = new Map<string, string>();
   readonly #source: ProviderSource;
   readonly #idle = new Map<string, Promise<Provider>[]>();
   readonly #running: Promise<Provider>[] = [];

@@ -34,6 +34,9 @@ export function evaluateRules(
       preventDestroy: config.preventDestroy !== undefined && evaluateSwitch(config.preventDestroy, scope) === true,
       createBeforeDestroy:
         config.createBeforeDestroy !== undefined && evaluateSwitch(config.createBeforeDestroy, scope) === true,
+      ...(config.allowSharedDestroy && {
+        allowSharedDestroy: evaluateSwitch(config.allowSharedDestroy, scope) === true,
+      }),
     };
   });
 }

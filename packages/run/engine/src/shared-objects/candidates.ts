@@ -50,8 +50,9 @@ function identitySchemas({ schemas }: PlannedRoot): (planned: ResourceInstanceCh
   };
 }
 
+/** The global ID comes first, because one object can have another `id` under another type. */
 function idOf(object: Value): string | undefined {
-  return textAt(object, "id") ?? textAt(object, "arn") ?? textAt(object, "self_link");
+  return textAt(object, "arn") || textAt(object, "self_link") || textAt(object, "id");
 }
 
 function identityText(object: Value, identity: Value | undefined, schema?: IdentitySchema): string | undefined {

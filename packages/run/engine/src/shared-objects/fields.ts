@@ -1,4 +1,4 @@
-import { asBool, asMap, asNumber, asString, formatNumber, type Value, withoutMarks } from "@landform/cty";
+import { asBool, asList, asMap, asNumber, asString, formatNumber, type Value, withoutMarks } from "@landform/cty";
 
 /**
  * The top-level attributes of an object or an identity, as text and without marks, so they must never be shown. A value
@@ -6,8 +6,13 @@ import { asBool, asMap, asNumber, asString, formatNumber, type Value, withoutMar
  */
 export type Fields = ReadonlyMap<string, string | null | undefined>;
 
-/** The one nested attribute that is kept: the ID that Kubernetes gives each object. */
+/** The attributes of an object as JSON has them. An unknown value is undefined. */
+export type Data = Readonly<Record<string, unknown>>;
+
+/** The only nested attributes that are kept are the ID and the name of a Kubernetes object. */
+const metadataParts = ["uid", "name", "namespace"];
 export const uidField = "metadata.uid";
+export const metadataNameFields = ["metadata.name", "metadata.namespace"];
 
 export function fieldsOfValue(value: Value | undefined): Fields {
   const fields = new Map<string, string | null | undefined>();
@@ -15,23 +20,51 @@ export function fieldsOfValue(value: Value | undefined): Fields {
   const attributes = asMap(withoutMarks(value).value);
   for (const [name, attribute] of attributes) fields.set(name, textOfValue(attribute));
   const metadata = attributes.get("metadata");
-  if (metadata?.kind === "known" && Array.isArray(metadata.raw))
-    fields.set(uidField, fieldsOfValue(metadata.raw[0]).get("uid"));
+  if (metadata?.kind === "known" && Array.isArray(metadata.raw)) {
+    const inner = fieldsOfValue(metadata.raw[0]);
+    for (const name of metadataParts) fields.set(`metadata.${name}`, inner.get(name));
+  }
   return fields;
 }
 
 /** The same for an object that is only in the state. */
-export function fieldsOfJson(json: string | undefined): Fields {
-  const attributes = parseObject(json);
+export function fieldsOfData(attributes: Data): Fields {
   const fields = new Map(Object.entries(attributes).map(([name, value]) => [name, textOfJson(value)]));
   const { metadata } = attributes;
   const first: unknown = Array.isArray(metadata) ? metadata[0] : undefined;
-  if (isRecord(first)) fields.set(uidField, textOfJson(first.uid));
+  if (isRecord(first)) for (const name of metadataParts) fields.set(`metadata.${name}`, textOfJson(first[name]));
   return fields;
 }
 
+export function dataOfValue(object: Value): Data {
+  const data = plainData(object);
+  return isRecord(data) ? data : {};
+}
+
+export function plainData(marked: Value): unknown {
+  if (marked.kind !== "known") return marked.kind === "null" ? null : undefined;
+  const { value } = withoutMarks(marked);
+  switch (value.type.kind) {
+    case "map":
+    case "object":
+      return Object.fromEntries(Array.from(asMap(value), ([name, member]) => [name, plainData(member)]));
+    case "list":
+    case "set":
+    case "tuple":
+      return asList(value).map(plainData);
+    case "number":
+      return Number(textOfValue(value));
+    default:
+      return marked.raw;
+  }
+}
+
+export function isEmpty(value: unknown): boolean {
+  return value === null || value === "" || (typeof value === "object" && Object.keys(value).length === 0);
+}
+
 /** Parse the attributes of a stored object. The result is empty if there are none. */
-export function parseObject(json: string | undefined): Readonly<Record<string, unknown>> {
+export function parseObject(json: string | undefined): Data {
   try {
     const parsed: unknown = JSON.parse(json ?? "null");
     return isRecord(parsed) ? parsed : {};
@@ -41,7 +74,7 @@ export function parseObject(json: string | undefined): Readonly<Record<string, u
   }
 }
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+function isRecord(value: unknown): value is Data {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 

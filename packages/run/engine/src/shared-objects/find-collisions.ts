@@ -1,6 +1,8 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
+import { ruleMatches } from "@landform/plan";
 import { findCandidates } from "./candidates.js";
+import { compareObjects } from "./compare-objects.js";
+import { mayCreateAgain } from "./creates-again.js";
 import { type Holder, keptHolders, type PlannedRoot, touchedHolders } from "./holders.js";
 import { storedCandidateTest } from "./stored-candidates.js";
 
@@ -8,6 +10,14 @@ import { storedCandidateTest } from "./stored-candidates.js";
 export interface Collision {
   readonly touched: Holder;
   readonly other: Holder;
+  /**
+   * - `loss`: it is proved that `other` loses its object.
+   * - `allowed`: the same, but a rule allows it.
+   * - `replaced`: the plan may create the object again, or skip the replacement.
+   * - `shared`: nothing is destroyed.
+   * - `unproved`: the two may be different objects.
+   */
+  readonly kind: "loss" | "allowed" | "replaced" | "shared" | "unproved";
 }
 
 /**
@@ -27,22 +37,45 @@ export function findCollisions(roots: readonly PlannedRoot[]): readonly Collisio
   };
   for (const root of roots) for (const holder of keptHolders(root, candidates, isWanted)) add(holder);
   for (const holder of touched) if (holder.fate !== "destroyed") add(holder);
-  const collides = (holder: Holder, other: Holder): boolean =>
-    (roots.length === 1 || holder.root !== other.root) && isConflict(holder, other);
   return touched.flatMap((holder) => {
-    for (const key of holder.keys) {
-      const other = staying.get(key)?.find((each) => collides(holder, each));
-      if (other !== undefined) return [{ touched: holder, other }];
-    }
-    return [];
+    const groups = holder.keys.map((key) => staying.get(key) ?? []);
+    return findCollision(holder, groups, roots.length > 1) ?? [];
   });
 }
 
-function isConflict(holder: Holder, other: Holder): boolean {
-  // To destroy an object and create it at another address is an ordinary rename without a `moved` block.
-  if (holder.fate === "destroyed" && other.fate === "created") return false;
-  if (holder.globalId !== undefined && other.globalId !== undefined && holder.globalId !== other.globalId) return false;
-  return (
-    holder.root !== other.root || formatAbsResourceInstance(holder.address) !== formatAbsResourceInstance(other.address)
-  );
+/** `groups` has the holders that share each key with `touched`. A proved collision is preferred to a likely one. */
+function findCollision(
+  touched: Holder,
+  groups: readonly (readonly Holder[])[],
+  isBetweenRoots: boolean,
+): Collision | undefined {
+  let likely: Holder | undefined;
+  for (const other of membersOf(groups)) {
+    // To destroy an object and create it at another address is an ordinary rename without a `moved` block.
+    if (touched.fate === "destroyed" && other.fate === "created") continue;
+    if (isBetweenRoots ? other.root === touched.root : other.planned === touched.planned) continue;
+    const likeness = compareObjects(touched, other);
+    if (likeness === "same") return { touched, other, kind: kindOf(touched, other, groups) };
+    if (likeness === "likely") likely ??= other;
+  }
+  return likely && { touched, other: likely, kind: "unproved" };
+}
+
+function* membersOf(groups: readonly (readonly Holder[])[]): Iterable<Holder> {
+  for (const group of groups) yield* group;
+}
+
+function kindOf(touched: Holder, other: Holder, groups: readonly (readonly Holder[])[]): Collision["kind"] {
+  const { fate, planned } = touched;
+  if (fate !== "destroyed") return "shared";
+  if (planned?.condition !== undefined || mayCreateAgain(touched)) return "replaced";
+  // When the elements of a list shift, a neighbour creates the object again.
+  const createsIt = (each: Holder): boolean => each.fate === "created" && compareObjects(touched, each) === "same";
+  if (planned?.change.action === "delete-then-create" && groups.some((group) => group.some(createsIt)))
+    return "replaced";
+  return isAllowed(touched) || isAllowed(other) ? "allowed" : "loss";
+}
+
+function isAllowed({ root, address }: Holder): boolean {
+  return (root.plan.lifecycleRules ?? []).some((rule) => rule.allowSharedDestroy && ruleMatches(rule, address));
 }

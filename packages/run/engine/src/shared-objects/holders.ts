@@ -14,9 +14,9 @@ import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import { writtenAt } from "../evaluate/written-argument.js";
 import type { SchemaSource } from "../providers/schemas.js";
-import { type Fields, fieldsOfJson, fieldsOfValue } from "./fields.js";
-import { type Proof, proofOf } from "./proof.js";
-import { survivesDestruction } from "./type-facts.js";
+import { dataOfValue, fieldsOfData, fieldsOfValue, parseObject } from "./fields.js";
+import { type Evidence, type Proof, proofOf } from "./proof.js";
+import { isMeantToBeShared, survivesDestruction } from "./type-facts.js";
 
 export interface PlannedRoot {
   readonly config: ModuleNode;
@@ -34,6 +34,8 @@ export interface Holder extends Proof {
   /** The address in the stored state. */
   readonly previousAddress: AbsResourceInstance;
   readonly block: ResourceConfig | undefined;
+  /** Absent for an object that the plan leaves out. */
+  readonly planned?: ResourceInstanceChange;
   /** What the plan does with the object. An import counts as a change. */
   readonly fate: "destroyed" | "created" | "changed" | "kept";
 }
@@ -68,7 +70,9 @@ export function* keptHolders(
     for (const [key, current] of wantedObjects(resource.type, instances, isWanted)) {
       const address = { module, resource, key };
       if (covered.has(formatAbsResourceInstance(address))) continue;
-      const object = { attributes: fieldsOfJson(current.attributesJson), identity: fieldsOfJson(current.identityJson) };
+      const data = parseObject(current.attributesJson);
+      const identity = fieldsOfData(parseObject(current.identityJson));
+      const object = { attributes: fieldsOfData(data), data: () => data, identity };
       const holders = holderOf(root, { address, previousAddress: address, provider }, "kept", object);
       yield* holders.filter(({ block }) => block !== undefined);
     }
@@ -106,11 +110,13 @@ export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanc
 
 function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate: Holder["fate"]): readonly Holder[] {
   const { before, beforeIdentity, after } = planned.change;
+  const value = fate === "created" ? after : before;
   // The planned identity of a new object has null for what is unknown, so only its arguments count.
-  const attributes = fieldsOfValue(fate === "created" ? after : before);
+  const attributes = fieldsOfValue(value);
   const identity = fieldsOfValue(fate === "created" ? undefined : beforeIdentity);
   if (fate === "destroyed" && survivesDestruction(planned.address.resource.type, attributes)) return [];
-  return holderOf(root, planned, fate, { attributes, identity });
+  const object = { attributes, data: () => dataOfValue(value), identity };
+  return holderOf(root, planned, fate, object).map((holder) => ({ ...holder, planned }));
 }
 
 const arnPath = [attributeStep("arn")];
@@ -119,19 +125,25 @@ function holderOf(
   root: PlannedRoot,
   { address, previousAddress, provider }: Pick<ResourceInstanceChange, "address" | "previousAddress" | "provider">,
   fate: Holder["fate"],
-  { attributes, identity }: { readonly attributes: Fields; readonly identity: Fields },
+  { attributes, data, identity }: Pick<Evidence, "attributes" | "data" | "identity">,
 ): readonly Holder[] {
   const { type } = address.resource;
+  if (isMeantToBeShared(type)) return [];
   const node = moduleAt(
     root.config,
     address.module.map(({ name }) => name),
   );
   const block = node && resourceConfig(node.module, address.resource);
   const identitySchema = root.schemas?.get(provider.provider)?.identities.get(type);
+  const configuration = configurationOf(root, provider, address, fate);
+  const facts = root.plan.providerFacts;
   const proof = proofOf({
     type,
     providerType: provider.provider.type,
-    configuration: identitySchema && configurationOf(root, provider, address, fate),
+    configuration: identitySchema && configuration,
+    endpoints: configuration && facts?.endpoints.get(configuration),
+    required: facts?.requiredArguments.get(type),
+    data,
     attributes,
     identity,
     identitySchema,

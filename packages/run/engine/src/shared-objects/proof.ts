@@ -1,6 +1,5 @@
 import type { IdentitySchema } from "@landform/schema";
-import { type Fields, uidField } from "./fields.js";
-import { hasIncompleteIdentity, isMeantToBeShared } from "./type-facts.js";
+import { type Data, type Fields, fieldsOfData, uidField } from "./fields.js";
 
 /** What is known of one object. */
 export interface Evidence {
@@ -8,35 +7,49 @@ export interface Evidence {
   /** The type of the provider, such as `aws`. */
   readonly providerType: string;
   /** Names the provider configuration, which has one account. Undefined if it is not known. */
-  readonly configuration: string | undefined;
+  readonly configuration?: string | undefined;
+  /** The servers that the provider's settings name. Undefined if they are not known. */
+  readonly endpoints?: string | undefined;
   readonly attributes: Fields;
+  /** All attributes, with the nested ones. Few comparisons need them. */
+  readonly data: () => Data;
+  /** The names of the type's required arguments, if they are known. */
+  readonly required: readonly string[] | undefined;
   /** The identity that the provider has reported. Empty if it has not. */
   readonly identity: Fields;
-  readonly identitySchema: IdentitySchema | undefined;
+  readonly identitySchema?: IdentitySchema | undefined;
   /** Whether the block sets `arn`, which then names something else, such as the target of a rule. */
-  readonly setsArn: boolean;
+  readonly setsArn?: boolean;
 }
 
 export interface Proof {
-  /** Two objects are one if they have a key in common, unless their global IDs differ. */
+  readonly evidence: Evidence;
+  /** Only objects with a key in common can be proved to be one. */
   readonly keys: readonly string[];
   readonly globalId: string | undefined;
   /** The reported or implied identity, if it is usable. */
   readonly identity: Fields | undefined;
 }
 
-/** The proof is one globally unique ID, or one type with one identity in one account. */
+/** Find the object's globally unique ID, and its identity within an account, for `compareObjects`. */
 export function proofOf(evidence: Evidence): Proof {
-  const { type, attributes } = evidence;
-  if (isMeantToBeShared(type)) return { keys: [], globalId: undefined, identity: undefined };
   const { keys, identity } = identityProof(evidence);
-  const uid = attributes.get(uidField);
-  if (typeof uid === "string" && uuid.test(uid)) return { keys: [uid, ...keys], globalId: uid, identity };
-  const globalId = ownGlobalId(evidence);
-  if (globalId === undefined) return { keys, globalId, identity };
-  // A part can repeat its parent's global ID. It then has an `id` of its own, or another type and not the parent's name.
-  const key = JSON.stringify([globalId, attributes.get("id"), attributes.get("name") ?? type]);
-  return { keys: [key, ...keys], globalId, identity };
+  const uid = evidence.attributes.get(uidField);
+  const globalId = typeof uid === "string" && uuid.test(uid) ? uid : ownGlobalId(evidence);
+  return { evidence, keys: globalId === undefined ? keys : [globalId, ...keys], globalId, identity };
+}
+
+/** The same for an object whose block and provider configuration are not known. */
+export function proofOfData(type: string, data: Data, identity: Data | undefined, required?: readonly string[]): Proof {
+  const [providerType = type] = type.split("_", 1);
+  return proofOf({
+    type,
+    providerType,
+    attributes: fieldsOfData(data),
+    data: () => data,
+    identity: fieldsOfData(identity ?? {}),
+    required,
+  });
 }
 
 const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -45,8 +58,9 @@ const arnWithAccount = /^arn:(?:[^:]*:){3}[^:]+:/;
 export const globalIdNames = ["arn", "self_link", "id"];
 
 /** The object's ARN, self link or Azure resource ID. One that another attribute repeats belongs to a parent. */
-function ownGlobalId({ attributes, providerType, setsArn }: Evidence): string | undefined {
-  if (setsArn || (attributes.has("id") && attributes.get("id") === undefined)) return undefined;
+function ownGlobalId({ attributes, providerType, setsArn, required }: Evidence): string | undefined {
+  if (setsArn || required?.includes("arn")) return undefined;
+  if (attributes.has("id") && attributes.get("id") === undefined) return undefined;
   // Each server that imitates S3 gives out the same ARNs, without an account.
   const isArn = (text: string): boolean =>
     text.startsWith("arn:") && (providerType === "aws" || arnWithAccount.test(text));
@@ -67,7 +81,6 @@ export const providerParts = ["account", "account_id", "project", "project_id", 
 
 function identityProof(evidence: Evidence): Pick<Proof, "keys" | "identity"> {
   const { type, providerType, configuration, attributes, identity } = evidence;
-  if (hasIncompleteIdentity(type)) return { keys: [], identity: undefined };
   const reported = isComplete(identity, evidence.identitySchema) ? identity : undefined;
   const keys: string[] = [];
   if (reported && accountParts.some((name) => typeof reported.get(name) === "string"))

@@ -20,33 +20,48 @@ export interface SharedObjectProblem {
 }
 
 /**
- * An error for each block that would destroy an object which another address goes on holding, or else a warning for each
- * pair of blocks that create or change one object. With several roots, only pairs from different roots are reported.
+ * An error for each block that is proved to destroy an object which another address goes on holding, or else a warning
+ * for each pair of blocks that share an object. With several roots, only pairs from different roots are reported.
  */
 export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dialect): readonly SharedObjectProblem[] {
   const all = findCollisions(roots);
-  const losses = all.filter(({ touched }) => touched.fate === "destroyed");
-  return [...groupBy(losses.length > 0 ? losses : all, mistakeOf).values()].flatMap((collisions) => {
+  const losses = all.filter(({ kind }) => kind === "loss");
+  // A pair gets one message, which is about its deletion if it has one.
+  const deletionsFirst = all.toSorted(
+    (a, b) => Number(b.touched.fate === "destroyed") - Number(a.touched.fate === "destroyed"),
+  );
+  return [...groupBy(losses.length > 0 ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
     const [first] = collisions;
     if (first === undefined) return [];
-    const { root, fate } = first.touched;
-    return [{ root, diagnostic: fate === "destroyed" ? refusal(first, collisions, dialect) : warning(first) }];
+    const diagnostic = first.kind === "loss" ? refusal(first, collisions, dialect) : warning(first);
+    return [{ root: first.touched.root, diagnostic }];
   });
 }
 
 /** All instances of a block share one message, as do all objects of a deleted module, and both sides of a pair. */
-function mistakeOf({ touched, other }: Collision): string {
-  if (touched.fate === "destroyed") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
+function mistakeOf({ touched, other, kind }: Collision): string {
+  if (kind === "loss") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
   return JSON.stringify([touched, other].map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
 }
 
-function warning({ touched, other }: Collision): Diagnostic {
-  const advice =
-    touched.fate === "created" || other.fate === "created"
-      ? "The creation will fail or overwrite the other. Give each its own name, or declare the object only once."
-      : "Each can undo the changes of the other. Remove one of them, and the next plan shows how to keep the object.";
-  const detail = `${described(touched)} and ${described(other)} are the same remote object. ${advice}`;
+function warning(collision: Collision): Diagnostic {
+  const { touched, other, kind } = collision;
+  const relation =
+    kind === "unproved" ? "may be the same remote object, although their values differ" : "are the same remote object";
+  const detail = `${described(touched)} and ${described(other)} ${relation}. ${adviceFor(collision)}`;
   return warningAt(touched.block?.range, "Two addresses hold one object", detail);
+}
+
+function adviceFor({ touched, other, kind }: Collision): string {
+  const check = "The apply then checks that the second still exists.";
+  if (kind === "allowed") return `allow_shared_destroy lets this plan destroy the first. ${check}`;
+  if (kind === "replaced")
+    return `Replacing the first deletes the object and its data for both. ${check} To avoid this, declare the object only once.`;
+  if (touched.fate === "destroyed")
+    return `This plan destroys the first. ${check} If they are one, remove the first with "state rm" instead.`;
+  return touched.fate === "created" || other.fate === "created"
+    ? "The creation will fail or overwrite the other. Give each its own name, or declare the object only once."
+    : "Each can undo the changes of the other. Remove one of them, and the next plan shows how to keep the object.";
 }
 
 function refusal({ touched, other }: Collision, all: readonly Collision[], dialect: Dialect): Diagnostic {
@@ -60,7 +75,10 @@ function refusal({ touched, other }: Collision, all: readonly Collision[], diale
   const remedy = fitsRemovedBlock(touched, all.length, dialect)
     ? `${kept}, add this block to the root module${place}:\n\n  removed {\n    from = ${module ?? blockName(touched)}\n    lifecycle {\n      destroy = false\n    }\n  }`
     : `it, run this command${place} and plan again:\n\n  landform state rm ${addresses.join(" ")}`;
-  const detail = `${problem}\n\nTo destroy the object, remove both. To keep ${remedy}`;
+  const labels = all.map((each) => JSON.stringify(formatAbsResourceInstance(each.touched.address)));
+  const rules = labels.map((label) => `  lifecycle ${label} { allow_shared_destroy = true }`).join("\n");
+  const override = `If you know that nothing would be lost, add this to landform.hcl${place}:\n\n${rules}`;
+  const detail = `${problem}\n\n${override}\n\nTo destroy the object, remove both. To keep ${remedy}`;
   const subject = touched.block ?? (other.root === touched.root ? other.block : undefined);
   return errorAt(subject?.range, "Object is still declared at another address", detail);
 }

@@ -7,7 +7,9 @@ import { globalIdNames, providerParts } from "./proof.js";
  * A test that passes for each stored object which may be one of `holders`, because its JSON has the same global ID or a
  * part of the same identity. To parse all that a targeted plan leaves out would take much of that plan's time.
  */
-export function storedCandidateTest(holders: readonly Holder[]): StoredObjectTest {
+export function storedCandidateTest(
+  holders: readonly Pick<Holder, "address" | "globalId" | "identity">[],
+): StoredObjectTest {
   const names = new Set([...globalIdNames, "uid"]);
   const texts = new Set<string>();
   // An account has one object of these types, so their identities have nothing to search for.

@@ -11,7 +11,10 @@ export function landformSettings(): readonly Member[] {
   return [
     text("dialect", "The release of Terraform or OpenTofu to behave like.", constant, { choices }),
     flag("conditional_replacements", "Whether an apply skips the replacements that prove needless.", constant),
-    block("lifecycle pattern*", "Protects or ignores the matching resources, in any module.", protections()),
+    block("lifecycle pattern*", "Protects or ignores the matching resources, in any module.", [
+      ...protections(),
+      flag("allow_shared_destroy", "Whether a plan may destroy an object that another address holds too."),
+    ]),
     block("review pattern*", "What an apply does not compare with the reviewed plan.", [
       value("ignore", "The attributes that may differ.", required, constant),
     ]),

@@ -2,17 +2,10 @@ import { type AbsResourceInstance, formatAbsResourceInstance, formatResource } f
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { type Path, plainKey, type Value, withoutMarksDeep, withoutMarksDeepWithPaths } from "@landform/cty";
 import { addToGroup, isRecord } from "@landform/diagnostics";
+import { compareObjects, proofOfData } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
-import {
-  type Data,
-  identifierNames,
-  normalizedIdentityPart,
-  parseDocument,
-  stringsIn,
-  textAt,
-  toPlainObject,
-} from "../../plain/data.js";
+import { type Data, identifierNames, parseDocument, stringsIn, textAt, toPlainObject } from "../../plain/data.js";
 
 /** An object that a state has, or that an `import` block is about to add to one. */
 export interface ManagedObject {
@@ -57,7 +50,7 @@ export class ManagedObjects {
     return this.#byText.get(text) ?? [];
   }
 
-  /** The entry of a state for this remote object, if there is one. */
+  /** The entry of a state for this remote object, if there is one. A state may be out of date, so no proof is needed. */
   find({ type, identity: identityValue, value }: SoughtObject): ManagedObject | undefined {
     const identity = identityValue && toPlainObject(identityValue);
     const data = toPlainObject(value);
@@ -67,50 +60,17 @@ export class ManagedObjects {
     ];
     // Look up candidates by the rarest string only, because an account or region is part of every identity.
     const groups = texts.map((text) => (text ? this.holding(text) : [])).filter(({ length }) => length > 0);
-    const id = textAt(data, "id");
-    const candidates = [...(id ? this.holding(id) : []), ...(groups.sort((a, b) => a.length - b.length)[0] ?? [])];
-    return candidates.find((each) =>
-      each.type === type ? isSameObject(each, identity, data) : isUnderAnotherType(each, data),
+    const byId = identifierNames.flatMap((name) => this.holding(textAt(data, name) ?? ""));
+    const candidates = new Set([...byId, ...(groups.sort((a, b) => a.length - b.length)[0] ?? [])]);
+    const sought = proofOfData(type, data, identity);
+    return [...candidates].find(
+      (each) => compareObjects(sought, proofOfData(each.type, each.data, each.identity)) !== "different",
     );
   }
 }
 
 export function formatManaged({ root, address }: ManagedObject): string {
   return `${root === undefined ? "" : `${root}:`}${formatAbsResourceInstance(address)}`;
-}
-
-function isSameObject(stored: ManagedObject, identity: Data | undefined, data: Data): boolean {
-  const hasSameParts =
-    identity && stored.identity && Object.keys(identity).join() === Object.keys(stored.identity).join();
-  if (hasSameParts && stringsIn(stored.identity).length > 0)
-    return Object.keys(identity).every(
-      (name) => normalizedIdentityPart(identity, name) === normalizedIdentityPart(stored.identity ?? {}, name),
-    );
-  // States from older releases have no resource identity, so compare the object's identifying attributes instead.
-  const identifiers = identifierNames.filter((name) => textAt(stored.data, name) && textAt(data, name));
-  const differing = identifiers.filter((name) => textAt(stored.data, name) !== textAt(data, name));
-  const parts = Object.keys(identity ?? {}).filter((name) => Object.hasOwn(stored.data, name));
-  if (parts.some((name) => normalizedIdentityPart(stored.data, name) !== normalizedIdentityPart(identity ?? {}, name)))
-    return false;
-  // Accept a match that lacks one attribute of the resource identity, because states seldom record the account ID.
-  const hasIdentity = parts.length > 0 && parts.length >= Object.keys(identity ?? {}).length - 1;
-  // Some types make up an `id` when they create an object, and another when they import it.
-  return hasIdentity ? differing.every((name) => name === "id") : identifiers.length > 0 && differing.length === 0;
-}
-
-/**
- * Whether a state has the object under another type, such as `aws_alb` for `aws_lb`. It then has the same identifiers,
- * and mostly the same attributes.
- */
-function isUnderAnotherType({ data: stored }: ManagedObject, data: Data): boolean {
-  const identifiers = identifierNames.filter((name) => textAt(data, name) !== undefined);
-  const names = Object.keys(data);
-  const shared = names.filter((name) => Object.hasOwn(stored, name));
-  return (
-    identifiers.length > 1 &&
-    identifiers.every((name) => textAt(stored, name) === textAt(data, name)) &&
-    shared.length >= 0.75 * Math.max(names.length, Object.keys(stored).length)
-  );
 }
 
 /** The managed objects of a state, including deposed ones. */

@@ -1,7 +1,7 @@
 import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
-import type { ProviderOperation, StoredObject, WorkingState } from "@landform/state";
+import type { ProviderOperation, WorkingState } from "@landform/state";
 import type { InstanceActions, InvocationLookup } from "../../graph/index-invocations.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
@@ -47,6 +47,5 @@ export interface ApplyRun extends Run {
 
 export interface DestroyedObject {
   readonly change: ResourceInstanceChange;
-  readonly stored: StoredObject;
   readonly wasDeposed: boolean;
 }

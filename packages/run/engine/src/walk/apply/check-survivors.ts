@@ -1,112 +1,110 @@
-import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, groupBy } from "@landform/diagnostics";
-import { isReplace } from "@landform/plan";
-import type { Schema } from "@landform/schema";
-import type { ResourceState, StoredObject } from "@landform/state";
+// An object that shares an ID, its identity or its arguments with a destroyed one is read before and after the deletion.
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
+import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import { resourceSchema } from "../../providers/schemas.js";
-import { parseObject } from "../../shared-objects/fields.js";
+import type { Effect } from "../../resource/findings.js";
+import { dataOfValue, isEmpty, parseObject } from "../../shared-objects/fields.js";
+import { requiredArgumentsOf } from "../../shared-objects/provider-facts.js";
 import type { ApplyRun, DestroyedObject } from "./apply-run.js";
-import { lookFor } from "./doubted-objects.js";
+import { currentTraits, type Suspect, suspectsOf } from "./find-suspects.js";
+import { readRemote } from "./read-remote.js";
 
 /** Keep the providers running that `checkSurvivors` may need after the walk. */
-export function retainSurvivorProviders({ plan, providers, leaving }: ApplyRun): void {
-  const destroying = plan.changes.filter(({ change }) => change.action === "delete" || isReplace(change.action));
-  if (destroying.length === 0) return;
-  const types = new Set(destroying.map(({ address }) => address.resource.type));
-  for (const { address, provider, change } of plan.changes)
-    if (change.action === "create" && types.has(address.resource.type)) providers.retain(provider);
-  for (const resource of plan.priorState.resources.values()) {
-    if (!types.has(resource.resource.type)) continue;
-    const stays = addressesIn(resource).some((address) => !leaving.has(formatAbsResourceInstance(address)));
-    if (stays) providers.retain(resource.provider);
-  }
+export function retainSurvivorProviders(run: ApplyRun): void {
+  for (const { provider } of allSuspects(run)) run.providers.retain(provider);
+}
+
+/** Read the unchanged objects that destroying the object of `change` may hit, each once. Undefined if there are none. */
+export function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Promise<unknown> | undefined {
+  const { doomed, unchanged } = suspectsOf(run);
+  const suspects = (doomed.get(formatObject(change)) ?? []).flatMap((trait) => unchanged.get(trait) ?? []);
+  if (suspects.length === 0) return undefined;
+  const reads = earlierReads(run);
+  for (const suspect of suspects)
+    if (!reads.has(suspect)) reads.set(suspect, findLoss(suspect, run, new DiagnosticList()));
+  return Promise.all(suspects.flatMap((suspect) => reads.get(suspect) ?? []));
 }
 
 /**
- * Read each remaining object that has the type of a destroyed one, and its ID, identity or arguments. That proves
- * nothing, but the deletion may have hit it. If it is gone, it leaves the state and the apply fails. This runs after
- * the walk, because a deletion and a creation without a dependency between them can finish in either order.
+ * Fail the apply for each remaining object that a deletion has hit. This runs after the walk, because a deletion and a
+ * creation without a dependency between them can finish in either order.
  */
 export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
   if (run.destroyed.length === 0) return;
-  const byType = groupBy(run.destroyed, ({ change }) => change.address.resource.type);
-  const remaining = groupBy(run.working.resources(), ({ resource }) => resource.mode === "managed" && resource.type);
-  const suspects = [...byType].flatMap(([type, destroyed]) => findSuspects(remaining.get(type) ?? [], destroyed, run));
-  const found = await Promise.all(suspects.map((suspect) => check(suspect, run)));
-  for (const diagnostic of found.flat()) diags.add(diagnostic);
-}
-
-interface Suspect {
-  readonly address: AbsResourceInstance;
-  readonly cause: DestroyedObject;
-}
-
-/** `resources` and `destroyed` have one type. */
-function findSuspects(
-  resources: readonly ResourceState[],
-  destroyed: readonly DestroyedObject[],
-  run: ApplyRun,
-): readonly Suspect[] {
-  const readable = resources.filter(({ provider }) => run.providers.retain(provider) !== undefined);
-  const [first] = readable;
-  const schema = first && resourceSchema(run.schemas, first.provider.provider, first.resource);
-  if (schema === undefined) return [];
-  const traits = destroyed.flatMap((cause) => traitsOf(cause.stored, schema).map((trait) => ({ trait, cause })));
+  const { doomed } = suspectsOf(run);
+  const traits = run.destroyed.flatMap((cause) =>
+    (doomed.get(formatObject(cause.change)) ?? []).map((trait) => ({ trait, cause })),
+  );
   const byTrait = groupBy(traits, ({ trait }) => trait);
-  return readable.flatMap(addressesIn).flatMap((address) => {
-    const name = formatAbsResourceInstance(address);
-    const stored = run.working.getObject(address);
-    if (stored === undefined || run.leaving.has(name)) return [];
+  const checks = allSuspects(run).flatMap((suspect) => {
+    const name = formatAbsResourceInstance(suspect.address);
     // A successor that was created after the deletion cannot have been hit by it.
     const canHaveHit = ({ change, wasDeposed }: DestroyedObject): boolean =>
       wasDeposed || formatAbsResourceInstance(change.address) !== name;
-    const [match] = traitsOf(stored, schema).flatMap(
+    const [match] = currentTraits(suspect, run).texts.flatMap(
       (trait) => byTrait.get(trait)?.find(({ cause }) => canHaveHit(cause)) ?? [],
     );
-    return match === undefined ? [] : [{ address, cause: match.cause }];
+    return match === undefined ? [] : [check(suspect, match.cause, run)];
   });
+  for (const diagnostic of (await Promise.all(checks)).flat()) diags.add(diagnostic);
 }
 
-function addressesIn({ module, resource, instances }: ResourceState): readonly AbsResourceInstance[] {
-  return Array.from(instances.keys(), (key) => ({ module, resource, key }));
+function allSuspects(run: ApplyRun): readonly Suspect[] {
+  const { unchanged, written } = suspectsOf(run);
+  return [...new Set([...unchanged.values()].flat()), ...written];
 }
 
-/** The object's ID, its identity and its arguments, as texts to compare. What is empty says nothing. */
-function traitsOf({ attributesJson, identityJson }: StoredObject, { block }: Schema): readonly string[] {
-  const object = parseObject(attributesJson);
-  const isArgument = (name: string): boolean => {
-    const attribute = block.attributes.get(name);
-    return attribute === undefined ? name !== "timeouts" : attribute.required === true || attribute.optional === true;
-  };
-  const entries = Object.entries(object).filter(([, value]) => !isEmpty(value));
-  const ids = entries.filter(([name]) => name === "id" || name === "arn" || name === "self_link");
-  const args = entries.filter(([name]) => name !== "id" && isArgument(name));
-  const traits = [...ids, ...(args.length === 0 ? [] : [args])].map((trait) => JSON.stringify(trait));
-  return identityJson === undefined ? traits : [...traits, identityJson];
+/** Some providers do not report that an object is gone, and return it with an empty required argument instead. */
+type Loss =
+  | { readonly kind: "gone"; readonly removal: Effect }
+  | { readonly kind: "emptied"; readonly argument: string };
+
+const earlierReads = memoize((_: ApplyRun) => new Map<Suspect, Promise<Loss | undefined>>());
+
+/** Undefined if the object is intact, or cannot be read. */
+async function findLoss(
+  { address, provider }: Suspect,
+  run: ApplyRun,
+  diags: DiagnosticSink,
+): Promise<Loss | undefined> {
+  const schema = resourceSchema(run.schemas, provider.provider, address.resource);
+  const recorded = run.working.getResource(address)?.provider;
+  if (schema === undefined || recorded === undefined || run.providers.retain(recorded) === undefined) return undefined;
+  const read = await readRemote({ address }, run, diags);
+  if (read?.kind !== "exists") return read;
+  const [before, after] = [parseObject(run.working.getObject(address)?.attributesJson), dataOfValue(read.value)];
+  const argument = requiredArgumentsOf(schema).find((name) => isEmpty(after[name]) && !isEmpty(before[name] ?? null));
+  return argument === undefined ? undefined : { kind: "emptied", argument };
 }
 
-function isEmpty(value: unknown): boolean {
-  return value === null || value === "" || (typeof value === "object" && Object.keys(value).length === 0);
-}
-
-async function check({ address, cause }: Suspect, run: ApplyRun): Promise<readonly Diagnostic[]> {
+async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): Promise<readonly Diagnostic[]> {
+  const wasLostBefore = (await earlierReads(run).get(suspect)) !== undefined;
+  if (wasLostBefore) return [];
   const problems = new DiagnosticList();
-  const answer = await lookFor({ address }, run, problems);
-  const name = formatAbsResourceInstance(address);
+  const loss = await findLoss(suspect, run, problems);
+  const name = formatAbsResourceInstance(suspect.address);
   const causeName = formatAbsResourceInstance(cause.change.address);
   const destroyed = cause.wasDeposed ? `the old object of ${causeName}` : causeName;
-  if (answer === "gone") {
-    run.tally.lose(name);
-    const advice =
-      causeName === name
-        ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
-        : "";
-    const detail = `${name} no longer exists after ${destroyed} was destroyed, so the two were probably one remote object. It has been removed from the state, and the next apply creates it again.${advice}`;
-    return [{ ...errorAt(undefined, "Deletion removed an object that is still declared", detail), address: name }];
+  if (loss === undefined) {
+    const failure = problems.items.find(({ severity }) => severity === "error");
+    if (failure === undefined) return [];
+    const detail = `${name} may be the same remote object as ${destroyed}, which was destroyed. Reading it failed: ${failure.summary}\n\nRun a plan to see whether it still exists.`;
+    return [warningAt(undefined, "Cannot tell whether the object exists", detail)];
   }
-  const failure = problems.items.find(({ severity }) => severity === "error");
-  if (failure === undefined) return [];
-  const detail = `${name} may be the same remote object as ${destroyed}, which was destroyed. Reading it failed: ${failure.summary}\n\nRun a plan to see whether it still exists.`;
-  return [warningAt(undefined, "Cannot tell whether the object exists", detail)];
+  if (loss.kind === "gone") {
+    run.record(loss.removal);
+    run.tally.lose(name);
+  }
+  const [finding, repair] =
+    loss.kind === "gone"
+      ? ["no longer exists", "It has been removed from the state, and the next apply creates it again."]
+      : [`has lost its "${loss.argument}"`, "Apply again to restore it."];
+  const advice =
+    causeName === name
+      ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
+      : "";
+  const detail = `${name} ${finding} after ${destroyed} was destroyed, so the two were probably one remote object. ${repair}${advice}`;
+  return [{ ...errorAt(undefined, "Deletion removed an object that is still declared", detail), address: name }];
 }

@@ -8,16 +8,12 @@ import {
 } from "@landform/diagnostics";
 import { type DoubtedObject, formatObject } from "@landform/plan";
 import { errorAt } from "../../diagnostics.js";
-import { noFacts } from "../../graph/resource-facts.js";
 import type { DestroyVertex, ProviderVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
-import { managerOf } from "../../resource/manager-of.js";
-import { readAgain } from "../../resource/read-again.js";
 import { configureProvider } from "../configure-provider.js";
-import { instanceBlock } from "../instance-block.js";
-import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
+import { readRemote } from "./read-remote.js";
 
 /**
  * Configure a provider, and look for its doubted objects before it changes anything. Later, a read by name could find
@@ -62,25 +58,14 @@ export async function destroyDoubted(vertex: DestroyVertex, run: ApplyRun): Prom
 
 /** Ask a provider that has its real settings, and remove the object from the state if it is gone. */
 export async function lookFor(
-  { address, deposedKey }: DoubtedObject,
+  object: DoubtedObject,
   run: ApplyRun,
   diags: DiagnosticSink,
 ): Promise<"exists" | "gone" | "unknown"> {
-  const stored = run.working.getObject(address, deposedKey);
-  const provider = run.working.getResource(address)?.provider;
-  if (stored === undefined || provider === undefined) return "gone";
-  const shared = resourceBlockFor(address.resource, provider, run, noFacts, diags);
-  if (shared === undefined || shared.provider.hasUnknownSettings === true) return "unknown";
-  const management = { kind: "recorded", key: run.working.getInstance(address)?.providerKey, deposedKey } as const;
-  const block = instanceBlock(shared, address, run, management, diags);
-  if (block === undefined) return "unknown";
-  const instance = { block, address, name: formatAbsResourceInstance(address) };
-  const read = await block.limiter.run(async () => (run.isStopping() ? undefined : readAgain(instance, stored, diags)));
-  if (read === undefined) return "unknown";
-  if (read.object !== undefined) return "exists";
-  const key = deposedKey === undefined ? {} : { deposedKey };
-  run.record({ kind: "object", in: "working", address, object: undefined, ...key, ...managerOf(block) });
-  return "gone";
+  if (run.working.getObject(object.address, object.deposedKey) === undefined) return "gone";
+  const read = await readRemote(object, run, diags);
+  if (read?.kind === "gone") run.record(read.removal);
+  return read?.kind ?? "unknown";
 }
 
 export function stillExists(name: string, problem: string, range?: SourceRange): Diagnostic {

@@ -1,0 +1,38 @@
+import { asMap, type Value } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
+import { isReplace, type Plan } from "@landform/plan";
+import type { Schema } from "@landform/schema";
+import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
+import { plainData } from "./fields.js";
+
+/** Add what is needed to compare the plan's objects with those of another root, after the providers have stopped. */
+export function withProviderFacts(plan: Plan, schemas: SchemaSource, endpoints: ReadonlyMap<string, string>): Plan {
+  const requiredArguments = new Map<string, readonly string[]>();
+  for (const { address, provider, change } of [...plan.changes, ...plan.deferred.map((each) => each.change)]) {
+    if (change.action !== "delete" && !isReplace(change.action)) continue;
+    const schema = resourceSchema(schemas, provider.provider, address.resource);
+    if (schema !== undefined) requiredArguments.set(address.resource.type, requiredArgumentsOf(schema));
+  }
+  return { ...plan, providerFacts: { requiredArguments, endpoints } };
+}
+
+/** A nested block that must be written counts as an argument. */
+export const requiredArgumentsOf = memoize(({ block }: Schema): readonly string[] => [
+  ...[...block.attributes].filter(([, { required }]) => required === true).map(([name]) => name),
+  ...[...block.blockTypes].filter(([, { minItems = 0 }]) => minItems > 0).map(([name]) => name),
+]);
+
+const endpointSetting = /(?:^|_)(?:endpoints?|host|address|server|url)$/;
+
+/** The servers that a provider's unmarked settings name, as a text to compare. Empty if it uses its default. */
+export function endpointsOf(settings: Value): string {
+  if (settings.kind !== "known") return "";
+  const named = [...asMap(settings)].filter(([name]) => endpointSetting.test(name));
+  const servers = named.flatMap(([, value]) => stringsIn(plainData(value))).map((text) => text.replace(/\/$/, ""));
+  return [...new Set(servers)].toSorted().join(" ");
+}
+
+function stringsIn(data: unknown): readonly string[] {
+  if (typeof data === "string") return data === "" ? [] : [data];
+  return typeof data === "object" && data !== null ? Object.values(data).flatMap(stringsIn) : [];
+}
