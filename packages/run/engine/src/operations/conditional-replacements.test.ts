@@ -244,6 +244,12 @@ describe("Terraform's other orders", () => {
     expect(await change(source, { zone })).toMatchObject({ log: expect.stringMatching(log), errors: [] });
   });
 
+  test("destroys an object with the values that it has after its owner's update", async () => {
+    const source = named("p", "p$V", afterSite) + object("a", zone, "value = test_object.p.name");
+    const between = (cloud) => Object.assign(cloud.objects.get("id3"), { name: "fresh" });
+    expect((await change(source, { zone: "2", between })).log).toBe("update site, update p2, destroy fresh, create a");
+  });
+
   test("skips what waits for a destruction that fails", async () => {
     const result = await change(object("a", zone) + added("n", "n"), { zone: "2", failing: ["destroy a"] });
     expect(result).toMatchObject({ log: "update site, destroy a", errors: ["Destruction failed"] });
@@ -254,6 +260,36 @@ describe("Terraform's other orders", () => {
       named("u", "u", `value = $V\n${afterSite}`) + object("a", zone, "depends_on = [test_object.u]") + added("n", "n");
     const result = await change(source, { failing: ["update u"] });
     expect(result).toMatchObject({ log: "update site, update u", errors: ["Update failed"] });
+  });
+});
+
+describe("an object stays", () => {
+  const suffix = `resource "test_suffix" "s" { keepers = ${zone} }`;
+  const suffixed = suffix + object("a", "test_suffix.s.id");
+
+  test("if its user is created first under a known new name", async () => {
+    const source = suffix + named("w", "w$V", `fixed = "$V-\${test_suffix.s.id}"\n${createFirst}`);
+    expect(await change(source)).toMatchObject({ decisions: ["keep s"], errors: [] });
+  });
+
+  test("unless its suffix names a new object", async () => {
+    const source = suffixed + named("w", "w-${test_suffix.s.id}", 'fixed = "$V-${test_suffix.s.id}"');
+    expect(await change(source)).toMatchObject({ conditional: "", errors: [] });
+  });
+
+  test.for([
+    [
+      "if a new object only mentions its suffix",
+      suffixed + object("w", '"$V-${test_suffix.s.id}"'),
+      "destroy w, update site, create w",
+    ],
+    [
+      "if its owner is renamed",
+      named("p", "p$V", afterSite) + object("a", zone, "value = test_object.p.name"),
+      "update site, update p2, update a",
+    ],
+  ])("%s", async ([, source, log]) => {
+    expect(await change(source)).toMatchObject({ log, errors: [] });
   });
 });
 
@@ -307,7 +343,7 @@ describe("a replacement is not conditional", () => {
       "if it alone makes a provisioner run",
       object("a", zone) + object("seed", "test_object.a.id", 'provisioner "local-exec" { command = "x" }'),
     ],
-    ["if its parent gets a known new name", named("p", "p$V") + object("a", zone, "value = test_object.p.name")],
+    ["if its parent gets a known new name", named("p", "p$V") + object("a", `"\${test_object.p.name}/\${${zone}}"`)],
     ["if that of its parent is not", chain, { forceReplace: ["test_object.a"] }],
   ])("%s", async ([, source, request]) => {
     const result = await change(source, { request });

@@ -89,6 +89,18 @@ const disk = defineResource({
   delete: () => undefined,
 });
 
+const suffix = defineResource({
+  type: "test_suffix",
+  schema: {
+    id: attr.string({ computed: true, useStateForUnknown: true }),
+    keepers: attr.string({ optional: true, onChange: "replace" }),
+  },
+  create: ({ planned, client }) => ({ ...planned, id: client.newId() }),
+  update: "stateOnly",
+  read: ({ prior }) => prior,
+  delete: () => undefined,
+});
+
 const data = defineDataSource({
   type: "test_data",
   schema: { name: attr.string({ required: true }), result: attr.string({ computed: true }) },
@@ -117,7 +129,7 @@ const shout = defineFunction({
 
 /**
  * A provider with `test_object`, whose `result` is its `value` once applied, `test_disk`, whose `size` and `labels` have defaults,
- * `data.test_data`, `action.test_notify` and the function `shout`.
+ * `test_suffix`, which is like `random_id`, `data.test_data`, `action.test_notify` and the function `shout`.
  */
 export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}): ProviderFactory {
   const definition = defineProvider({
@@ -128,7 +140,7 @@ export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}):
       if (config.region !== null) cloud.log.push(`configure ${isUnknown(config.region) ? "(unknown)" : config.region}`);
       return cloud;
     },
-    resources: [object, disk],
+    resources: [object, disk, suffix],
     dataSources: [data],
     actions: [notify],
     functions: [shout],

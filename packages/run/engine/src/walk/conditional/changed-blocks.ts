@@ -1,6 +1,6 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import type { Path } from "@landform/cty";
-import { addToGroup, memoize } from "@landform/diagnostics";
+import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
@@ -23,6 +23,7 @@ export class ChangedBlocks {
   readonly #input: Input;
   readonly #blocks: ReadonlyMap<string, ResourceVertex>;
   readonly #changes = new Map<string, ResourceInstanceChange[]>();
+  readonly #changesByType: ReadonlyMap<string, readonly ResourceInstanceChange[]>;
   readonly #knownSources = memoize((_: ResourceVertex) => new Map<string, Sources>());
   readonly #elementSources = memoize(({ module, config: { forEach } }: ResourceVertex) =>
     forEach === undefined ? [] : [this.sources.ofExpressions(module, [forEach])],
@@ -35,6 +36,7 @@ export class ChangedBlocks {
     this.changes = changes.filter(({ change }) => change.action !== "no-op");
     this.sources = new ValueSources(vertices, input);
     this.#input = input;
+    this.#changesByType = groupBy(this.changes, typeOf);
     this.#blocks = new Map([...input.facts.keys()].map((vertex) => [formatConfigResource(vertex.address), vertex]));
     for (const change of this.changes) addToGroup(this.#changes, blockNameOf(change), change);
   }
@@ -46,6 +48,11 @@ export class ChangedBlocks {
   /** `block` is named by `formatConfigResource`, as are the results of `dependenciesOf`. */
   changesOf(block: string): readonly ResourceInstanceChange[] {
     return this.#changes.get(block) ?? [];
+  }
+
+  /** Includes `change` itself. */
+  changesOfType(change: ResourceInstanceChange): readonly ResourceInstanceChange[] {
+    return this.#changesByType.get(typeOf(change)) ?? [];
   }
 
   dependenciesOf(change: ResourceInstanceChange): readonly string[] {
@@ -88,6 +95,11 @@ export class ChangedBlocks {
     const block = this.blockOf(change);
     return block && this.#inputs(block);
   }
+}
+
+/** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
+export function typeOf({ address: { resource } }: ResourceInstanceChange): string {
+  return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
 }
 
 /** The arguments or nested blocks into which `paths` lead. */

@@ -5,14 +5,14 @@ import type { ResourceVertex } from "../../graph/vertex.js";
 import { valueAt } from "../../resource/value-at.js";
 import { argumentsAt, blocksIn, type ChangedBlocks } from "./changed-blocks.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
-import { isIdMadeOf, namesOf } from "./object-names.js";
+import { equalAt, isChangedIn, isIdMadeOf, namesOf } from "./object-names.js";
 
 /**
  * The blocks whose planned replacements a replacement relies on:
  *
  * - A successor that is created first takes its new name, or the new parent in which its name is free, from them.
  * - Provisioners that run only because of them expect new objects, such as an empty database to seed.
- * - A random value with `keepers` exists to differ for each new object.
+ * - A random value with `keepers` exists to give each new object another name.
  */
 export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const block = blocks.blockOf(planned);
@@ -24,9 +24,11 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
     const triggers = blocks.sources.ofExpressions(block.module, block.config.lifecycle.replaceTriggeredBy);
     return [...forcing, ...blocksBehind([triggers], blocks)];
   }
+  const hasName = namesOf(planned.change.before, blocks.schemaOf(planned)).length > 0;
+  const naming = hasName ? blocksBehind(nameSourcesOf(planned, blocks), blocks) : forcing;
   return forcing.filter((source) => {
     const [change] = blocks.changesOf(formatConfigResource(source.address));
-    return change !== undefined && blocks.schemaOf(change).attributes.has("keepers");
+    return naming.includes(source) && change !== undefined && blocks.schemaOf(change).attributes.has("keepers");
   });
 }
 
@@ -63,6 +65,11 @@ function mayCollideWithItself(planned: ResourceInstanceChange, blocks: ChangedBl
   const schema = blocks.schemaOf(planned);
   const names = namesOf(before, schema);
   if (names.length === 0) return isIdMadeOf(before, before, schema);
+  // Among several objects of a type, a new name may be the old one of another.
+  const keepsName = ({ change }: ResourceInstanceChange): boolean =>
+    change.action === "update" && names.every(({ path }) => equalAt(path, change.before, change.after));
+  const isRenamed = names.every((name) => isChangedIn(after, name));
+  if (isRenamed && blocks.changesOfType(planned).every((other) => other === planned || keepsName(other))) return false;
   return (
     names.some(({ path }) => valueAt(after, path)?.kind === "known") ||
     nameSourcesOf(planned, blocks).some(({ attributes }) => attributes.size > 0)

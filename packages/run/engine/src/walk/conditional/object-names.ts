@@ -1,4 +1,13 @@
-import { asString, attributeStep, formatPath, type Path, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
+import {
+  asString,
+  attributeStep,
+  formatPath,
+  type Path,
+  type Value,
+  valuesEqual,
+  walkValue,
+  withoutMarksDeep,
+} from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
 import { valueAt } from "../../resource/value-at.js";
@@ -40,6 +49,21 @@ export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): b
   const longestFirst = argumentTexts(config, schema).toSorted((one, other) => other.text.length - one.text.length);
   const rest = longestFirst.reduce((left, { text }) => left.replace(text, " "), id);
   return rest !== id && !/[\p{L}\p{N}]/u.test(rest);
+}
+
+export function isInId(object: Value, text: string): boolean {
+  return identifiers.some((name) => attributeText(object, name)?.includes(text));
+}
+
+/** Whether `values` are known to have another text in that place. */
+export function isChangedIn(values: Value, { path, text }: ArgumentText): boolean {
+  return (textOf(valueAt(unmarked(values), path)) ?? text) !== text;
+}
+
+/** Undefined if an unknown value decides. */
+export function equalAt(path: Path, one: Value, other: Value): boolean | undefined {
+  const [first, second] = [valueAt(unmarked(one), path), valueAt(unmarked(other), path)];
+  return first !== undefined && second !== undefined && valuesEqual(first, second);
 }
 
 /** Turns `db.shop` into `/db/shop/`, so that a search finds `shop` in it, but not in `shop-logs`. */

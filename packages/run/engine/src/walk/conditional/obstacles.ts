@@ -1,9 +1,19 @@
-import { type Path, type Value, valuesEqual } from "@landform/cty";
+import type { Path, Value } from "@landform/cty";
 import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { valueAt } from "../../resource/value-at.js";
-import { blockNameOf, type ChangedBlocks } from "./changed-blocks.js";
-import { type ArgumentText, argumentTexts, delimited, namesOf, textOf, unmarked } from "./object-names.js";
+import { argumentsAt, blockNameOf, type ChangedBlocks, typeOf } from "./changed-blocks.js";
+import {
+  type ArgumentText,
+  argumentTexts,
+  delimited,
+  equalAt,
+  isChangedIn,
+  isInId,
+  namesOf,
+  textOf,
+  unmarked,
+} from "./object-names.js";
 
 type Change = ResourceInstanceChange;
 
@@ -17,11 +27,12 @@ export class Obstacles {
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
   /** By each present text that forces the replacement. */
   readonly #oldByForcingText = new Map<string | undefined, Change[]>();
-  readonly #changesByType: ReadonlyMap<string, readonly Change[]>;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
+  /** The arguments by which a provider may look for the object. */
   readonly #searchTextOf = memoize((each: Change) =>
     this.#textsOf(each)
+      .filter(({ path, text }) => !isUpdatable(path, each) || isInId(each.change.before, text))
       .map(({ text }) => delimited(text))
       .join(" "),
   );
@@ -30,7 +41,6 @@ export class Obstacles {
     this.#blocks = blocks;
     this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
     this.#oldByType = groupBy(this.#oldObjects, typeOf);
-    this.#changesByType = groupBy(blocks.changes, typeOf);
     for (const old of this.#oldObjects) {
       for (const path of old.requiredReplace)
         addToGroup(this.#oldByForcingText, textOf(valueAt(unmarked(old.change.before), path)), old);
@@ -68,13 +78,18 @@ export class Obstacles {
 
   /** Whether an object that stayed would be renamed, while names may pass between the objects of its type, as in a shifted list. */
   exchangesName(change: Change, values: Value): boolean {
-    const others = this.#changesByType.get(typeOf(change)) ?? [];
+    const others = this.#blocks.changesOfType(change);
     return this.#namesOf(change).some((name) => {
       const exchanges = (other: Change): boolean =>
         equalAt(name.path, other.change.before, values) === true ||
         (mayChangeAt(name.path, other) && equalAt(name.path, other.change.after, change.change.before) !== false);
       return isChangedIn(values, name) && others.some((other) => other !== change && exchanges(other));
     });
+  }
+
+  /** Whether an old object may name something, such as its owner, that `ofUpdate` allows to be renamed first. */
+  mayBeOutdated(old: Change): boolean {
+    return this.#textsOf(old).some(({ path }) => isUpdatable(path, old));
   }
 
   #forcedBy(source: Change, { path: [step, ...rest], text }: ArgumentText): readonly Change[] {
@@ -86,21 +101,12 @@ export class Obstacles {
   }
 }
 
-/** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
-function typeOf({ address: { resource } }: Change): string {
-  return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
-}
-
-/** Undefined if an unknown value decides. */
-function equalAt(path: Path, one: Value, other: Value): boolean | undefined {
-  const [first, second] = [valueAt(unmarked(one), path), valueAt(unmarked(other), path)];
-  return first !== undefined && second !== undefined && valuesEqual(first, second);
-}
-
 function mayChangeAt(path: Path, { change }: Change): boolean {
   return equalAt(path, change.before, change.after) !== true;
 }
 
-function isChangedIn(values: Value, { path, text }: ArgumentText): boolean {
-  return (textOf(valueAt(unmarked(values), path)) ?? text) !== text;
+/** Whether the plan shows that the provider changes an argument in place, as with the owner of a database. */
+function isUpdatable(path: Path, old: Change): boolean {
+  const forcing = argumentsAt(old.requiredReplace);
+  return mayChangeAt(path, old) && !argumentsAt([path]).some((name) => forcing.includes(name));
 }

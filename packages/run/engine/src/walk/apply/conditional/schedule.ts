@@ -7,6 +7,7 @@ import type { ApplyRun } from "../apply-run.js";
 import { destroyInstance } from "../destroy-instance.js";
 import { Decisions } from "./decisions.js";
 import { PostponedDestructions } from "./postponed-destructions.js";
+import { refreshOldObject } from "./refresh-old-object.js";
 import { rehearse } from "./rehearse.js";
 import { WaitingRoom } from "./waiting-room.js";
 
@@ -133,6 +134,7 @@ export class Schedule {
 
   async #destroy(vertex: DestroyVertex, diags: DiagnosticSink): Promise<VisitOutcome> {
     const run = this.#run;
+    if (this.decisions.obstacles.mayBeOutdated(vertex.change)) await refreshOldObject(vertex.change, run);
     const findings = await destroyInstance(vertex, run);
     run.tally.end(vertex, findings);
     for (const effect of findings.effects) run.record(effect);
