@@ -1,7 +1,7 @@
 // Builds pairs of objects from a schema, and the plans that delete one of each. It uses the packages' sources.
 import { impliedValueFromJson } from "@landform/cty";
 import { emptyState } from "@landform/state";
-import { withProviderFacts } from "../../packages/run/engine/src/shared-objects/provider-facts.ts";
+import { requiredArgumentsByType } from "../../packages/run/engine/src/shared-objects/provider-facts.ts";
 import { sharedObjectProblems } from "../../packages/run/engine/src/shared-objects/report-collisions.ts";
 import { loadFiles, terraform } from "../../packages/run/engine/src/testing/engine-fixture.ts";
 
@@ -42,7 +42,8 @@ function isRefused(described, differing, config) {
   const schemas = schemasOf(described);
   const root = (...changes) => {
     const plan = { mode: "normal", changes, deferred: [], targets: [], excludes: [], priorState: emptyState };
-    return { config, plan: withProviderFacts(plan, schemas, new Map()) };
+    const providerFacts = { requiredArguments: requiredArgumentsByType(plan, schemas), endpoints: new Map() };
+    return { config, plan: { ...plan, providerFacts } };
   };
   const [leaves, stays] = [changeOf(described, "delete", differing), changeOf(described, "no-op")];
   return [[{ ...root(leaves, stays), schemas }], [root(leaves), root(stays)]]

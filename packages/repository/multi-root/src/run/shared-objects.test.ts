@@ -15,7 +15,10 @@ const topic = defineResource({
   read: ({ prior }) => prior,
   delete: () => undefined,
 });
-const providers = { "hashicorp/cloud": defineProvider({ name: "cloud", version: "1.0.0", resources: [topic] }) };
+const schema = { endpoint: attr.string({ optional: true }) };
+const providers = {
+  "hashicorp/cloud": defineProvider({ name: "cloud", version: "1.0.0", schema, resources: [topic] }),
+};
 const code = (count, note) =>
   `resource "cloud_topic" "t" {\n count = ${count}\n name = "alerts"\n note = "${note}"\n}\n`;
 
@@ -31,4 +34,13 @@ it("checks objects that two planned roots hold", { timeout: 120_000 }, async () 
   write({ "a/main.tf": code(0, "one") });
   await expect((await open()).apply()).rejects.toThrow(/cloud_topic\.t\[0\] of b \(.*main\.tf line 1\) is the same/);
   expect((await (await open()).plan({ mode: "destroy" })).summary.destroy).toBe(2);
+
+  write({
+    "b/main.tf": code(1, "one"),
+    "a/landform.hcl": 'lifecycle "cloud_topic.t[0]" { allow_shared_destroy = true }',
+  });
+  expect((await (await open()).plan()).warnings).toMatchObject([{ summary: "Two addresses hold one object" }]);
+
+  write({ "a/landform.hcl": "", "b/provider.tf": 'provider "cloud" { endpoint = "https://far.test" }' });
+  expect(await (await open()).plan()).toMatchObject({ warnings: [], summary: { destroy: 1 } });
 });

@@ -32,7 +32,6 @@ import { withPlaceholders } from "../resource/generated-config/placeholders.js";
 import { checkRuleAttributes } from "../rules/check-rule-attributes.js";
 import { type EvaluatedRule, evaluateRules } from "../rules/evaluate-rules.js";
 import { protectedObjects } from "../rules/protected-objects.js";
-import { withProviderFacts } from "../shared-objects/provider-facts.js";
 import { sharedObjectProblems } from "../shared-objects/report-collisions.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
@@ -137,9 +136,7 @@ function planOnce(
     if (results !== undefined && moveTrial === undefined)
       diags.addAll(protectedObjects(rules, results.changes, context.dialect));
     if (context.signal?.aborted === true) diags.add(executionHalted);
-    const assembled =
-      results && assemblePlan({ ...planning, context, results, functionResults, errored: diags.hasErrors });
-    const value = assembled && withProviderFacts(assembled, schemas, providers.endpoints);
+    const value = results && assemblePlan({ ...planning, context, results, functionResults, errored: diags.hasErrors });
     if (value === undefined || moveTrial !== undefined) return { value, diagnostics: diags.items };
     // A partial plan lacks changes, and the mocks of a test give many objects one ID.
     if (!diags.hasErrors && context.test === undefined) {

@@ -1,3 +1,4 @@
+// What a plan keeps of its providers, so that roots can be compared after their providers have stopped.
 import { asMap, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { isReplace, type Plan } from "@landform/plan";
@@ -5,15 +6,18 @@ import type { Schema } from "@landform/schema";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import { plainData } from "./fields.js";
 
-/** Add what is needed to compare the plan's objects with those of another root, after the providers have stopped. */
-export function withProviderFacts(plan: Plan, schemas: SchemaSource, endpoints: ReadonlyMap<string, string>): Plan {
+/** The required arguments of each type of which the plan destroys an object. */
+export function requiredArgumentsByType(
+  plan: Pick<Plan, "changes" | "deferred">,
+  schemas: SchemaSource,
+): ReadonlyMap<string, readonly string[]> {
   const requiredArguments = new Map<string, readonly string[]>();
   for (const { address, provider, change } of [...plan.changes, ...plan.deferred.map((each) => each.change)]) {
     if (change.action !== "delete" && !isReplace(change.action)) continue;
     const schema = resourceSchema(schemas, provider.provider, address.resource);
     if (schema !== undefined) requiredArguments.set(address.resource.type, requiredArgumentsOf(schema));
   }
-  return { ...plan, providerFacts: { requiredArguments, endpoints } };
+  return requiredArguments;
 }
 
 /** A nested block that must be written counts as an argument. */

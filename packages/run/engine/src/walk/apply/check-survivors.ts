@@ -19,12 +19,10 @@ export function retainSurvivorProviders(run: ApplyRun): void {
 /** Read the unchanged objects that destroying the object of `change` may hit, each once. Undefined if there are none. */
 export function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Promise<unknown> | undefined {
   const { doomed, unchanged } = suspectsOf(run);
-  const suspects = (doomed.get(formatObject(change)) ?? []).flatMap((trait) => unchanged.get(trait) ?? []);
-  if (suspects.length === 0) return undefined;
-  const reads = earlierReads(run);
-  for (const suspect of suspects)
-    if (!reads.has(suspect)) reads.set(suspect, findLoss(suspect, run, new DiagnosticList()));
-  return Promise.all(suspects.flatMap((suspect) => reads.get(suspect) ?? []));
+  const groups = (doomed.get(formatObject(change)) ?? [])
+    .map((trait) => unchanged.get(trait))
+    .filter((group) => group !== undefined);
+  return groups.length === 0 ? undefined : Promise.all(groups.map(earlierReads(run).readGroup));
 }
 
 /**
@@ -61,7 +59,14 @@ type Loss =
   | { readonly kind: "gone"; readonly removal: Effect }
   | { readonly kind: "emptied"; readonly argument: string };
 
-const earlierReads = memoize((_: ApplyRun) => new Map<Suspect, Promise<Loss | undefined>>());
+/** The reads before the deletions of one run. Many deletions can wait for one group of suspects. */
+const earlierReads = memoize((run: ApplyRun) => {
+  const losses = new Map<Suspect, Loss | undefined>();
+  const read = memoize(async (suspect: Suspect): Promise<void> => {
+    losses.set(suspect, await findLoss(suspect, run, new DiagnosticList()));
+  });
+  return { losses, readGroup: memoize((group: readonly Suspect[]) => Promise.all(group.map(read))) };
+});
 
 /** Undefined if the object is intact, or cannot be read. */
 async function findLoss(
@@ -80,7 +85,7 @@ async function findLoss(
 }
 
 async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): Promise<readonly Diagnostic[]> {
-  const wasLostBefore = (await earlierReads(run).get(suspect)) !== undefined;
+  const wasLostBefore = earlierReads(run).losses.get(suspect) !== undefined;
   if (wasLostBefore) return [];
   const problems = new DiagnosticList();
   const loss = await findLoss(suspect, run, problems);
