@@ -11,6 +11,7 @@ const id = attr.string({ computed: true, useStateForUnknown: true });
 const required = attr.string({ required: true });
 const optional = attr.string({ optional: true });
 const chosen = attr.string({ optional: true, computed: true, useStateForUnknown: true });
+const flag = attr.bool({ optional: true });
 const secret = attr.string({ optional: true, sensitive: true });
 const tags = attr.map(types.string, { optional: true });
 
@@ -25,11 +26,13 @@ const schemas = {
   instance: { name: required, iam_instance_profile: optional, network_id: optional },
   iam_instance_profile: { name: required },
   vpc_security_group_ingress_rule: { security_group_id: required },
-  iam_role: { name: required, path: optional },
+  iam_role: { name: required, path: optional, tags },
   autoscaling_group: { desired_capacity: chosen, availability_zones: chosen, vpc_zone_identifier: chosen },
   launch_template: { default_version: chosen, image_id: optional },
   ecs_service: { cluster: required, name: required, desired_count: optional, task_definition: optional },
-  db_instance: { engine_version: chosen, auto_minor_version_upgrade: attr.bool({ optional: true }) },
+  db_instance: { identifier: optional, engine: optional, engine_version: chosen, auto_minor_version_upgrade: flag },
+  rds_cluster: { engine: optional, skip_final_snapshot: flag, force_destroy: flag, deletion_protection: flag },
+  rds_cluster_instance: { identifier: required, engine: required, cluster_identifier: required },
   elb: { instances: chosen },
   apigatewayv2_integration: {},
   apigatewayv2_route: { target: required },
@@ -42,7 +45,7 @@ const schemas = {
   vpc: {},
   network: {},
 };
-const unlistable = ["iam_instance_profile", "vpc", "network"];
+const unlistable = ["rds_cluster_instance", "iam_instance_profile", "vpc", "network"];
 
 /** Returns the project, and the list of the types of the objects that it has updated. */
 async function accountWith(objects) {
@@ -82,6 +85,7 @@ async function accountWith(objects) {
   const tagging = defineDataSource({
     type: "aws_resourcegroupstaggingapi_resources",
     schema: {
+      region: optional,
       tag_filter: attr.list(types.object({ key: types.string, values: types.list(types.string) }), { optional: true }),
       resource_tag_mapping_list: attr.list(
         types.object({ resource_arn: types.string, tags: types.map(types.string) }),
@@ -90,11 +94,25 @@ async function accountWith(objects) {
     },
     read({ config }) {
       if (objects.tagged === "denied") throw new Error("Access denied");
-      const found = (objects.tagged ?? []).filter((each) => config.tag_filter[0].key in each.tags);
+      const found = ((config.region === "us-east-1" ? objects.taggedGlobally : objects.tagged) ?? []).filter(
+        (each) => config.tag_filter[0].key in each.tags,
+      );
       return { ...config, resource_tag_mapping_list: found };
     },
   });
-  dataSources.push(tagging);
+  const databases = defineDataSource({
+    type: "aws_db_instances",
+    schema: {
+      filter: attr.list(types.object({ name: types.string, values: types.list(types.string) }), { required: true }),
+      instance_identifiers: attr.list(types.string, { computed: true }),
+    },
+    read({ config }) {
+      const [{ name, values }] = config.filter;
+      const found = (objects.db_instance ?? []).filter((each) => values.includes(each[name]));
+      return { ...config, instance_identifiers: found.map((each) => each.identifier) };
+    },
+  });
+  dataSources.push(tagging, databases);
   mkdirSync(".git");
   writeFileSync("main.tf", 'terraform {\n  required_providers {\n    aws = { source = "example/aws" }\n  }\n}\n');
   const providers = { "example/aws": defineProvider({ name: "aws", version: "1.0.0", resources, dataSources }) };
@@ -173,6 +191,27 @@ describe("what another program owns", () => {
     expect(idsOf(await (await accountWith(objects)).project.adopt(asked, { takeFrom }))).toEqual(want);
   });
 
+  it.each([
+    { name: "eksctl-production-nodegroup-genera-NodeInstanceRole-1A2B3C4D5E6F", owner: "cloudformation" },
+    { name: "eksctl-production-addon-iamserviceaccount-ku-Role1-xQ3vTb9LmZpa", owner: "cloudformation" },
+    { name: "eksctl-production-NodeInstanceRole-1A2B3C4D5E6F" },
+    { name: "platform-production-europe-analytics-warehouse-team-ReadOnlyRole" },
+    { name: "api", tags: { "sst:app": "shop" }, owner: "sst" },
+    { name: "shop-Role-1A2B3C4D5E6F", tags: { "sst:app": "shop" }, owner: "cloudformation" },
+  ])("is recognized in the role $name: $owner", async ({ owner, ...role }) => {
+    const { project } = await accountWith({ ...objects, iam_role: [{ id: "role", ...role }] });
+    expect((await project.adopt(["aws_iam_r*"])).owned).toEqual(owner && [{ owner, count: 1 }]);
+  });
+
+  it("includes a stack's global objects, whose tags only one region returns", async () => {
+    const arn = "arn:aws:route53:::hostedzone/Z1";
+    const { project } = await accountWith({
+      route53_zone: [arn, "Z2"].map((id) => ({ id, name: "example.com" })),
+      taggedGlobally: [{ ...objects.tagged[0], resource_arn: arn }],
+    });
+    expect(idsOf(await project.adopt(["aws_*"]))).toEqual(["Z2"]);
+  });
+
   it("is counted by owner", async () => {
     const { project } = await accountWith(objects);
     expect((await project.adopt(["aws_*"], { write: true })).owned).toEqual([
@@ -191,6 +230,52 @@ describe("what another program owns", () => {
     const events = [];
     expect(idsOf(await project.adopt([asked], { onEvent: (event) => events.push(event) }))).toContain("sg-3");
     expect(JSON.stringify(events)).toContain(warning);
+  });
+});
+
+describe("a database", () => {
+  const instance = (id, engine) => ({ id, identifier: id, engine });
+  const members = [
+    instance("writer", "aurora-mysql"),
+    instance("application-autoscaling-1", "aurora-mysql"),
+    instance("standby", "postgres"),
+  ];
+  const objects = {
+    db_instance: [instance("alone", "postgres"), ...members],
+    rds_cluster_instance: members.map((each) => ({ ...each, cluster_identifier: "shop" })),
+  };
+
+  it("gets the type of a cluster's instance, unless a service has added it", async () => {
+    expect(await (await accountWith(objects)).project.adopt(["aws_*"], { write: true })).toMatchObject({
+      objects: [
+        { type: "aws_db_instance", id: "alone" },
+        { type: "aws_rds_cluster_instance", id: "writer" },
+      ],
+      owned: [{ owner: "auto-scaling", count: 1 }],
+      skipped: [],
+    });
+  });
+
+  it("is left out with the name of its type, if only another type is searched", async () => {
+    const adoption = await (await accountWith(objects)).project.adopt(["aws_db_instance"]);
+    expect(idsOf(adoption)).toEqual(["alone"]);
+    expect(adoption.skipped.map(({ name, reason }) => `${name}: ${reason}`).sort()).toEqual([
+      "application-autoscaling-1: it belongs to the type aws_rds_cluster_instance, so adopt that type",
+      "standby: it belongs to the type aws_rds_cluster, so adopt that type",
+      "writer: it belongs to the type aws_rds_cluster_instance, so adopt that type",
+    ]);
+  });
+
+  it.each([
+    { name: "skip_final_snapshot", value: true, isWritten: false },
+    { name: "force_destroy", value: true, isWritten: false },
+    { name: "skip_final_snapshot", value: false, isWritten: true },
+    { name: "deletion_protection", value: true, isWritten: true },
+  ])("keeps its safeguards if the import gives $name = $value", async ({ name, value, isWritten }) => {
+    const { project } = await accountWith({ rds_cluster: [{ id: "shop", [name]: value }] });
+    const adoption = await project.adopt(["aws_rds_cluster"], { write: true });
+    expect(adoption.objects).toMatchObject([{ changes: isWritten ? [] : [name] }]);
+    expect(code().includes(name)).toBe(isWritten);
   });
 });
 

@@ -12,9 +12,9 @@ export interface Program {
   readonly systemTag?: { readonly key: string };
   /**
    * The form of the names that the program makes up. Its group must be the value of `systemTag` on some object, or a name
-   * that the data source finds.
+   * that the data source finds. A name that also matches `shortened` counts without that, because its group may be cut off.
    */
-  readonly generatedName?: { readonly form: RegExp; readonly source: string };
+  readonly generatedName?: { readonly form: RegExp; readonly shortened: RegExp; readonly source: string };
   readonly conditions?: Readonly<Record<string, readonly Condition[]>>;
 }
 
@@ -88,7 +88,9 @@ export const programs: readonly Program[] = [
   { name: "batch", tags: ["AWSBatchServiceTag"], conditions: { aws_launch_template: named("Batch-lt-*") } },
   {
     name: "auto-scaling",
+    tags: ["application-autoscaling:resourceId"],
     conditions: {
+      aws_rds_cluster_instance: having("identifier", "application-autoscaling-*"),
       aws_instance: serversTagged("aws:autoscaling:groupName"),
       aws_cloudwatch_metric_alarm: having("alarm_name", "TargetTracking-*-*-*"),
     },
@@ -130,6 +132,8 @@ export const programs: readonly Program[] = [
     // STACK-LogicalId-RANDOM. Roles and some other types get no system tags.
     generatedName: {
       form: /^(.+)-[A-Za-z\d]+-(?=.*[A-Z].*[A-Z])[A-Za-z\d]{12,13}$/,
+      // The name fills the limit of 64 characters, or all but one, and does not end in words such as `ReadOnlyRole`.
+      shortened: /^.{63,64}$(?<!-(?:[A-Z][a-z]{2,})+)/,
       source: "aws_cloudformation_stack",
     },
     conditions: {
@@ -139,6 +143,8 @@ export const programs: readonly Program[] = [
       ],
     },
   },
+  // SST 2 deploys stacks, whose objects `-take-from=cloudformation` must include. Later releases use no stacks.
+  { name: "sst", tags: ["sst:app"] },
 ];
 
 /** For the types whose objects belong to whoever owns their parent: the arguments that name one, with its type. */

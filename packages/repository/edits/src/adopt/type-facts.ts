@@ -18,6 +18,8 @@ export interface TypeFacts {
   readonly prefixedId?: string;
   /** An object that meets one of these conditions was made by the service itself, so a pattern leaves it out. */
   readonly madeByService?: readonly Condition[];
+  /** The other types whose objects appear in this type's list, each with its condition. The first match counts. */
+  readonly alsoLists?: Readonly<Record<string, Condition>>;
   /**
    * The paths at which this type has the IDs of other objects that its block can describe inline, such as a server's
    * volumes.
@@ -110,6 +112,12 @@ const defaultDhcpOptions: Condition = {
 const inDefaultGroup: Owner = { type: "aws_security_group", id: "security_group_id", where: { name: "default" } };
 const serviceRole = "arn:*:iam::*:role/aws-service-role/*";
 const ecsClusters: DataList = { source: "aws_ecs_clusters", path: "cluster_arns" };
+const databases: DataList = { source: "aws_db_instances", path: "instance_identifiers" };
+const databaseClusters: DataList = { source: "aws_rds_clusters", path: "cluster_identifiers" };
+const withEngine = (list: DataList, ...values: readonly string[]): DataList => ({
+  ...list,
+  filter: { name: "engine", values },
+});
 const ofBucket = ["aws_s3_bucket.id"];
 
 const scaled = (...paths: readonly string[]): Changing => ({ paths, cause: "Scaling changes" });
@@ -260,19 +268,36 @@ const aws: Readonly<Record<string, TypeFacts>> = {
   aws_spot_fleet_request: { changing: [scaled("target_capacity")] },
 
   aws_db_instance: {
-    listedIn: { source: "aws_db_instances", path: "instance_identifiers" },
+    listedIn: databases,
+    alsoLists: {
+      aws_rds_cluster_instance: { where: { engine: "aurora-*" } },
+      aws_docdb_cluster_instance: { where: { engine: "docdb" } },
+      aws_neptune_cluster_instance: { where: { engine: "neptune" } },
+      // A Multi-AZ cluster creates its own instances. Only a read as a cluster's instance shows the membership.
+      aws_rds_cluster: {
+        owner: { type: "aws_rds_cluster_instance", id: "identifier", where: { cluster_identifier: "*" } },
+      },
+    },
     changing: [minorVersion, ifSet("max_allocated_storage", scaled("allocated_storage"))],
     followsFrom: { db_name: "replicate_source_db", username: "replicate_source_db" },
   },
   // A cluster does not show whether it is upgraded automatically: its instances decide that.
   aws_rds_cluster: {
-    listedIn: { source: "aws_rds_clusters", path: "cluster_identifiers" },
+    listedIn: databaseClusters,
+    alsoLists: {
+      aws_docdb_cluster: { where: { engine: "docdb" } },
+      aws_neptune_cluster: { where: { engine: "neptune" } },
+    },
     changing: [upgraded("engine_version"), members("cluster_members")],
   },
-  aws_docdb_cluster: { changing: [members("cluster_members")] },
-  aws_neptune_cluster: { changing: [upgraded("engine_version")] },
-  aws_rds_cluster_instance: { changing: [minorVersion] },
-  aws_neptune_cluster_instance: { changing: [minorVersion] },
+  aws_docdb_cluster: { listedIn: withEngine(databaseClusters, "docdb"), changing: [members("cluster_members")] },
+  aws_neptune_cluster: { listedIn: withEngine(databaseClusters, "neptune"), changing: [upgraded("engine_version")] },
+  aws_rds_cluster_instance: {
+    listedIn: withEngine(databases, "aurora-mysql", "aurora-postgresql"),
+    changing: [minorVersion],
+  },
+  aws_docdb_cluster_instance: { listedIn: withEngine(databases, "docdb") },
+  aws_neptune_cluster_instance: { listedIn: withEngine(databases, "neptune"), changing: [minorVersion] },
   aws_dms_replication_instance: { changing: [minorVersion] },
   aws_memorydb_cluster: { changing: [minorVersion] },
   aws_mq_broker: { changing: [minorVersion] },

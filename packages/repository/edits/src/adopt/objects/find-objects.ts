@@ -41,7 +41,7 @@ export interface FindInput {
 }
 
 /** Why an object that was found gets no block. */
-type Omission = "managed" | "excluded" | PassedOver["reason"];
+type Omission = "managed" | "excluded" | "otherType" | PassedOver["reason"];
 
 /** Run the searches, and keep each unmanaged object once. */
 export async function findObjects(input: FindInput, diags: DiagnosticSink): Promise<FoundObjects> {
@@ -136,14 +136,25 @@ class Finder {
   async reasonToOmit(object: FoundObject): Promise<Omission | undefined> {
     const { type, search, provider, data } = object;
     const isExcluded = this.#input.exclusions.hasObject(object, await this.#excludedImportIds(object));
+    const properType = search.source ? undefined : await this.#servicesOf(provider).properTypeOf(type, data);
+    if (properType !== undefined && this.#isListedOrExcluded(properType)) return "otherType";
     const manager = this.#input.managed.find(object);
     if (manager !== undefined) {
       if (search.source !== undefined) this.skip(object, `it is ${formatManaged(manager)} already`);
       return "managed";
     }
     if (isExcluded) return "excluded";
+    if (properType !== undefined) {
+      this.skip(object, `it belongs to the type ${properType}, so adopt that type`);
+      return "otherType";
+    }
     if (isLeftOutAsContent(search)) return "content";
     return search.isMatched && (await this.#servicesOf(provider).has(type, data)) ? "service" : undefined;
+  }
+
+  #isListedOrExcluded(type: string): boolean {
+    const { searches, exclusions } = this.#input;
+    return exclusions.hasType(type) || searches.some((search) => search.type === type && search.source === undefined);
   }
 
   /** Record the owners of `objects`, and drop the owned ones that only a pattern matches. */

@@ -22,6 +22,13 @@ export class ServiceObjects {
     return this.meetsAny(data, resourceTypeFacts(type).madeByService ?? []);
   }
 
+  /** The type whose block describes an object from the list of `listedType`, if that is another type. */
+  async properTypeOf(listedType: string, data: Data): Promise<string | undefined> {
+    for (const [type, condition] of Object.entries(resourceTypeFacts(listedType).alsoLists ?? {}))
+      if (await this.#meetsCondition(data, condition)) return type;
+    return undefined;
+  }
+
   async meetsAny(data: Data, conditions: readonly Condition[]): Promise<boolean> {
     for (const condition of conditions) if (await this.#meetsCondition(data, condition)) return true;
     return false;

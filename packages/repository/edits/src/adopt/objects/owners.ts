@@ -14,6 +14,10 @@ import { nameInArn, textValuesAtPath } from "./value-paths.js";
 
 const taggingSource = "aws_resourcegroupstaggingapi_resources";
 
+/** AWS returns the tags of these global services only in `globalRegion`. */
+const globalType = /^aws_(?:cloudfront|route53)_/;
+const globalRegion = "us-east-1";
+
 /** The IDs and ARNs of the objects that have a system tag, and the values that the tag has. */
 interface Tagged {
   readonly ids: ReadonlySet<string>;
@@ -29,6 +33,7 @@ export class Owners {
   readonly #known = new Map<string, Data | Promise<Data>>();
   readonly #stacks = new Map<string, Promise<Value | undefined>>();
   readonly #taggedWith = memoize(({ key }: { readonly key: string }) => this.#readTagged(key));
+  readonly #globalTaggedWith = memoize(({ key }: { readonly key: string }) => this.#readTagged(key, globalRegion));
 
   constructor(provider: ConfiguredProvider, dialect: Dialect, diags: DiagnosticSink) {
     this.#provider = provider;
@@ -51,7 +56,7 @@ export class Owners {
       const isMarked =
         (tags.size > 0 && program.tags?.some((tag) => hasTag(tags, tag))) ||
         (conditions && (await this.#conditions.meetsAny(data, conditions))) ||
-        (type.startsWith("aws_") && (await this.#isInStack(data, program)));
+        (type.startsWith("aws_") && (await this.#isInStack(type, data, program)));
       if (isMarked) return program.name;
     }
     for (const [argument, parentType] of Object.entries(parentTypesOf(type))) {
@@ -72,20 +77,24 @@ export class Owners {
     return parent;
   }
 
-  async #isInStack(data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
+  async #isInStack(type: string, data: Data, { systemTag, generatedName }: Program): Promise<boolean> {
     if (systemTag === undefined) return false;
-    const { ids, values } = await this.#taggedWith(systemTag);
-    if (identifierNames.some((each) => ids.has(textAt(data, each) ?? ""))) return true;
-    const stack = generatedName?.form.exec(textAt(data, "name") ?? textAt(data, "id") ?? "")?.[1];
+    const isAmong = ({ ids }: Tagged): boolean => identifierNames.some((each) => ids.has(textAt(data, each) ?? ""));
+    const tagged = await this.#taggedWith(systemTag);
+    if (isAmong(tagged)) return true;
+    if (globalType.test(type) && isAmong(await this.#globalTaggedWith(systemTag))) return true;
+    const name = textAt(data, "name") ?? textAt(data, "id") ?? "";
+    const stack = generatedName?.form.exec(name)?.[1];
     if (generatedName === undefined || stack === undefined) return false;
-    if (values.has(stack)) return true;
+    if (tagged.values.has(stack) || generatedName.shortened.test(name)) return true;
     const query = new Map([["name", stringValue(stack)]]);
     const lookup = this.#stacks.get(stack) ?? readDataSource(this.#provider, generatedName.source, query);
     this.#stacks.set(stack, lookup);
     return (await lookup) !== undefined;
   }
 
-  async #readTagged(key: string): Promise<Tagged> {
+  /** A failure in another `region` gives no warning, because release 5 of the provider and other partitions cannot ask there. */
+  async #readTagged(key: string, region?: string): Promise<Tagged> {
     const filter = tupleValue([
       objectValue(
         new Map([
@@ -94,8 +103,11 @@ export class Owners {
         ]),
       ),
     ]);
-    const result = await readDataSource(this.#provider, taggingSource, new Map([["tag_filter", filter]]));
-    if (result === undefined && this.#provider.schemas.dataSources.has(taggingSource)) this.#diags.add(unreadTags);
+    const query = new Map<string, Value>([["tag_filter", filter]]);
+    if (region !== undefined) query.set("region", stringValue(region));
+    const result = await readDataSource(this.#provider, taggingSource, query);
+    const shouldWork = region === undefined && this.#provider.schemas.dataSources.has(taggingSource);
+    if (result === undefined && shouldWork) this.#diags.add(unreadTags);
     const objects = toPlainObject(result).resource_tag_mapping_list;
     const arns = textValuesAtPath(objects, "resource_arn");
     // Some objects of EC2 have no ARN among their attributes.
