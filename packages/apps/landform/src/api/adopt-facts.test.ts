@@ -31,7 +31,12 @@ const schemas = {
   launch_template: { default_version: chosen, image_id: optional },
   ecs_service: { cluster: required, name: required, desired_count: optional, task_definition: optional },
   db_instance: { identifier: optional, engine: optional, engine_version: chosen, auto_minor_version_upgrade: flag },
-  rds_cluster: { engine: optional, skip_final_snapshot: flag, force_destroy: flag, deletion_protection: flag },
+  rds_cluster: {
+    cluster_identifier: optional,
+    skip_final_snapshot: flag,
+    force_destroy: flag,
+    deletion_protection: flag,
+  },
   rds_cluster_instance: { identifier: required, engine: required, cluster_identifier: required },
   elb: { instances: chosen },
   apigatewayv2_integration: {},
@@ -254,6 +259,12 @@ describe("a database", () => {
       owned: [{ owner: "auto-scaling", count: 1 }],
       skipped: [],
     });
+  });
+
+  it("refers to its cluster", async () => {
+    const { project } = await accountWith({ ...objects, rds_cluster: [{ id: "shop", cluster_identifier: "shop" }] });
+    await project.adopt(["aws_rds_*"], { write: true });
+    expect(code()).toContain("cluster_identifier = aws_rds_cluster.shop.cluster_identifier");
   });
 
   it("is left out with the name of its type, if only another type is searched", async () => {

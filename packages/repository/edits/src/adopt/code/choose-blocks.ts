@@ -16,7 +16,7 @@ import { Parents } from "./overlaps.js";
 import { type AvoidedMembers, type Pruned, pruneArguments } from "./prune.js";
 import { Relations } from "./relations.js";
 import type { NewBlock } from "./render-files.js";
-import { withDefaultSafeguards } from "./safeguards.js";
+import { waivedSafeguards } from "./safeguards.js";
 import { Trials } from "./trials.js";
 
 export interface CodeInput {
@@ -93,7 +93,7 @@ async function pruneObject(
   members: AvoidedMembers,
   { project: { dialect } }: AdoptSession,
 ): Promise<PrunedObject> {
-  const body = withDefaultSafeguards(bodyOf(object.schema, read.value));
+  const body = bodyOf(object.schema, read.value);
   const identifying = new Set([textAt(object.data, "id"), ...stringsIn(read.identity && toPlainJson(read.identity))]);
   const content = contentArgumentsOf(object.type, body);
   const trials = new Trials(object, read, body, content.unwritten, dialect);
@@ -104,7 +104,8 @@ async function pruneObject(
     foreign: new Set([...members.foreign, ...derived]),
     identifying,
   });
-  const choices = { ...pruned.choices, omitted: new Set([...pruned.choices.omitted, ...unwritten]) };
+  const omitted = new Set([...pruned.choices.omitted, ...unwritten, ...waivedSafeguards(body)]);
+  const choices = { ...pruned.choices, omitted };
   return { object, read, body, content, ...pruned, choices, verdict: trials.crash ?? pruned.verdict };
 }
 

@@ -165,7 +165,9 @@ function attributesOfTypeNamedByArgument(
   const stem = nounInArgumentName(names.at(-1) ?? "") || nounInArgumentName(names.at(-2) ?? "");
   const scored = attributes.map((indexed) => {
     const { target, attribute } = indexed;
-    const isOwnArgument = attribute.endsWith("_name") && attribute === names.at(-1) && target.type !== from.type;
+    const identifiesParent = attribute.endsWith("_identifier") && from.type.startsWith(`${target.type}_`);
+    const isOwnArgument =
+      (attribute.endsWith("_name") || identifiesParent) && attribute === names.at(-1) && target.type !== from.type;
     const isSibling = target.type === from.type && attribute === names.join(".");
     return { indexed, score: isSibling ? 0 : nameMatchScore(stem, from.type, target.type) || Number(isOwnArgument) };
   });

@@ -5,13 +5,9 @@ import type { Body, Item } from "./items.js";
 const waiverName = /^(?:skip_final_|force_(?:destroy|delete|detach))/;
 
 /**
- * Remove the arguments that switch off a safeguard of deletion, so that the provider's default applies. Services do not
- * store these switches, so `true` is a value that the import has invented. The plan shows the correction as an update.
+ * The arguments that switch off a safeguard of deletion. Services do not store these switches, so the import has invented
+ * the value. A block omits them, and its plan updates them to the provider's default.
  */
-export function withDefaultSafeguards(body: Body): Body {
-  return { ...body, items: body.items.filter((item) => !waivesSafeguard(item)) };
-}
-
-function waivesSafeguard({ name, required, value }: Item): boolean {
-  return !required && waiverName.test(name) && toPlainJson(value) === true;
+export function waivedSafeguards({ items }: Body): readonly Item[] {
+  return items.filter(({ name, required, value }) => !required && waiverName.test(name) && toPlainJson(value) === true);
 }
