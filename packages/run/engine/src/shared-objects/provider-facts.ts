@@ -23,7 +23,7 @@ export function requiredArgumentsByType(
 /** A nested block that must be written counts as an argument. */
 export const requiredArgumentsOf = memoize(({ block }: Schema): readonly string[] => [
   ...[...block.attributes].filter(([, { required }]) => required === true).map(([name]) => name),
-  ...[...block.blockTypes].filter(([, { minItems = 0 }]) => minItems > 0).map(([name]) => name),
+  ...[...block.blockTypes].filter(([, { minItems }]) => minItems > 0).map(([name]) => name),
 ]);
 
 const endpointSetting = /(?:^|_)(?:endpoints?|host|address|server|url)$/;
