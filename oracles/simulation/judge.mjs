@@ -2,7 +2,7 @@
 //
 // An outcome is `{ error, excess, objects, stored }`: the first error of the last command, what went beyond the plan, the cloud's
 // objects, and the state's resource instances. `before` has the cloud's objects at the start.
-import { nodeOf } from "../../tests/kit/cloud/graph.mjs";
+import { dependenciesOf, nodeOf } from "../../tests/kit/cloud/graph.mjs";
 import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
 
 export const nodeIdOf = ({ owner }) => owner.split("[")[0];
@@ -20,8 +20,9 @@ export function flawsOf({ error, objects, stored }) {
 }
 
 /** How `ours` is worse than `control`, as sentences. Nothing is worse than a control that has not ended well. */
-export function findWorse(ours, control, { graph, before, wasInterrupted }) {
-  if (flawsOf(control).length > 0) return [];
+export function findWorse(ours, control, context) {
+  const { graph, before, wasInterrupted, way } = context;
+  if (flawsOf(control).length > 0 || ignoresLifecycle(control, context)) return [];
   // A control whose stages have stored different passwords has done the harm that this refusal prevents.
   if (ours.error?.startsWith("Ephemeral value would differ") && splitSecrets(control.objects).length > 0) return [];
   const flaws = flawsOf(ours);
@@ -31,17 +32,31 @@ export function findWorse(ours, control, { graph, before, wasInterrupted }) {
   // No tool carries a trigger or an ephemeral value from a failed command to the next.
   const hidden = ({ objects }) =>
     wasInterrupted ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
-  // A control that loses a trigger between its stages keeps objects that the code wants replaced.
-  const owesReplacements = lostTriggers(control.objects, before, graph).length > 0;
-  const kept = (outcome) => (owesReplacements ? [] : keptData(outcome, before));
+  const kept = (outcome) => keptData(outcome, before);
   return [
     ...onlyIn(control, ours, described).map((text) => `only the control has ${text}`),
     ...onlyIn(ours, control, described).map((text) => `the control lacks ${text}`),
     ...onlyIn(control, ours, kept)
       .filter((serial) => !wasOverwritten(serial, control))
       .map((serial) => `data is lost in ${serial}`),
-    ...onlyIn(ours, control, hidden),
+    // Rounds plan fewer needless replacements than the control, and an object that no plan replaces keeps its password.
+    ...onlyIn(ours, control, hidden).filter((fault) => way === "direct" || isHarmOfStaging(fault)),
   ];
+}
+
+/** Staging with -target can lose a trigger, or the `create_before_destroy` that a source inherits. That is no good end either. */
+function ignoresLifecycle({ objects, calls }, { graph, before, way }) {
+  if (way === "direct") return false;
+  const inheriting = graph.nodes.flatMap((node) => (node.createsFirst ? [...dependenciesOf(graph, node)] : []));
+  const isCreatedLater = ({ owner }, index) =>
+    calls.slice(index).some((call) => call.operation === "create" && call.owner === owner);
+  return (
+    lostTriggers(objects, before, graph).length > 0 ||
+    calls.some(
+      (call, index) =>
+        call.operation === "delete" && inheriting.includes(nodeIdOf(call)) && isCreatedLater(call, index),
+    )
+  );
 }
 
 /** Whether a fault is one that staging with -target causes, and that a single apply does not. */

@@ -7,9 +7,9 @@ import { applyWithControl, applyWithLandform } from "./ways.mjs";
 /** How long each program needs to start all the calls that it can. */
 const quietMs = { landform: 1, terraform: 5 };
 
-/** Terraform has these errors too, or only rounds have them. Another may come from a check that no setting turns off. */
+/** The control can judge these errors. Another may come from a check of landform's that no setting turns off. */
 const sharedError =
-  /The cloud says|Invalid for_each|Moved resource instances excluded|inconsistent|Ephemeral value would differ/;
+  /The cloud says|Invalid for_each|Moved resource instances excluded|inconsistent|Deletion removed|Ephemeral value would differ/;
 
 const signsOfAdditions = /only if|deferred|round/i;
 
@@ -48,7 +48,7 @@ class CommitTrial {
       return { faults: ours.excess, hasEndedWell };
     const end = world.snapshot();
     const before = Object.values(this.start.data.objects);
-    const context = { graph: commit.graph, before, wasInterrupted: this.#troubledCall !== undefined };
+    const context = { graph: commit.graph, way, before, wasInterrupted: this.#troubledCall !== undefined };
     const options = { control: ours.error === undefined || sharedError.test(ours.error) ? control : "terraform" };
     let reference = await this.#runControl(options, orderOf(seed));
     let faults = findWorse(ours, reference, context);
@@ -61,7 +61,7 @@ class CommitTrial {
     }
     for (const order of furtherOrders(seed, ours.calls)) {
       if (faults.length === 0) break;
-      const again = findWorse(ours, await this.#runControl(options, order, 10), context);
+      const again = findWorse(ours, await this.#runControl(options, order, 20), context);
       faults = faults.filter((fault) => again.includes(fault));
     }
     world.restore(end);

@@ -54,7 +54,12 @@ const knownKeys = /\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g;
 export function remainderOf(waiting: readonly WaitingRoot[]): string {
   const addresses = waiting.map(({ name, shown }) => [
     name,
-    shown?.plan.deferred.map(({ address }) => address.replace(knownKeys, "")).sort(),
+    shown?.plan.deferred
+      .map(
+        ({ address, reason, change }) =>
+          `${address.replace(knownKeys, "")} ${reason} ${change.deposedKey !== undefined}`,
+      )
+      .sort(),
   ]);
   return createHash("sha256").update(JSON.stringify(addresses)).digest("hex");
 }

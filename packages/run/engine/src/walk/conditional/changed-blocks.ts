@@ -98,7 +98,7 @@ export class ChangedBlocks {
 }
 
 /** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
-export function typeOf({ address: { resource } }: ResourceInstanceChange): string {
+export function typeOf({ address: { resource } }: Pick<ResourceInstanceChange, "address">): string {
   return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
 }
 

@@ -51,6 +51,11 @@ export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): b
   return rest !== id && !/[\p{L}\p{N}]/u.test(rest);
 }
 
+/** The texts by which other objects refer to `object`. */
+export function handlesOf(object: Value): readonly string[] {
+  return [...identifiers, "name"].flatMap((name) => attributeText(object, name) || []);
+}
+
 export function isInId(object: Value, text: string): boolean {
   return identifiers.some((name) => attributeText(object, name)?.includes(text));
 }

@@ -69,12 +69,12 @@ export class PlanResults {
     return [...this.programChecks].flatMap(([address, status]) => (status === wanted ? [address] : []));
   }
 
-  addChange(change: ResourceInstanceChange): void {
+  addChange(change: ResourceInstanceChange, delaysReads = true): void {
     this.#changes.push(change);
     if (change.deposedKey !== undefined) return;
     const resource = absResourceOf(change.address);
     upsert(this.#byResource, formatAbsResource(resource), () => new Map()).set(change.address.key, change);
-    if (change.change.action !== "no-op") this.#pending.add(resource);
+    if (change.change.action !== "no-op" && delaysReads) this.#pending.add(resource);
   }
 
   addDeferred(deferred: DeferredChange): void {

@@ -1,4 +1,5 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
+import type { ResourceInstanceChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { isProgramCheck } from "../../graph/program-checks.js";
@@ -76,7 +77,7 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
   }
   switch (effect.kind) {
     case "change":
-      run.results.addChange(effect.change);
+      run.results.addChange(effect.change, !mayBeLeftOfRound(effect.change, run));
       break;
     case "deferred":
       run.results.addDeferred(effect.deferred);
@@ -112,3 +113,12 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
 }
 
 const isOfCall = ({ parent }: LiveModule): boolean => parent !== undefined;
+
+/**
+ * A round may leave a deletion with `create_before_destroy` to the next. That deletion comes after all reads anyway,
+ * so it must not make their values unknown again.
+ */
+function mayBeLeftOfRound({ address, change }: ResourceInstanceChange, { deferralAllowed, results }: PlanRun): boolean {
+  const isDeletion = deferralAllowed && change.action === "delete";
+  return isDeletion && results.previousRun.getObject(address)?.createBeforeDestroy === true;
+}

@@ -5,6 +5,7 @@ import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
 import { instanceKeys } from "../../../evaluate/repetition.js";
 import { isEphemeral } from "../../../graph/vertex.js";
 import { canTrigger } from "../../../resource/replace-triggers.js";
+import { typeOf } from "../../conditional/changed-blocks.js";
 import { deferUnverifiable } from "../defer-unverifiable.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
@@ -26,6 +27,9 @@ interface Waiting {
 export function deferRelated(round: Round, needed: ReadonlySet<string>): ReadonlySet<string> {
   const { results } = round.run;
   const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new Set() };
+  // These objects may give up a name in this round, which is free only in the next.
+  for (const change of results.changes)
+    if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
   for (let seen = 0; seen < results.deferred.length; ) {
     addWaiting(waiting, results.deferred.slice(seen), round);
     seen = results.deferred.length;
@@ -67,11 +71,6 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
     round.inputsOf(block).changesInEveryPlan ||
     ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.has(use.name))
   );
-}
-
-/** The versions of a type, such as `kubernetes_secret` and `kubernetes_secret_v1`, share their objects' names. */
-function typeOf({ address }: Pick<ResourceInstanceChange, "address">): string {
-  return address.resource.type.replace(/_v\d+$/, "");
 }
 
 /** The apply would otherwise open these before their dependencies exist. */

@@ -15,6 +15,8 @@ import { withChecksNeeded } from "../../../graph/program-checks.js";
 import { isOfResource } from "../../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../../graph/vertex.js";
 import { valueAt } from "../../../resource/value-at.js";
+import { handlesOf } from "../../conditional/object-names.js";
+import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { acts, blockOf, dependenciesOf, destructionOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
 
@@ -37,27 +39,37 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
     for (const { address } of [...upstream].filter(isOfResource)) needed.add(formatConfigResource(address));
     const destroyed = destructions.filter((change) => needed.has(blockOf(change)));
     const others = destructions.filter((change) => !needed.has(blockOf(change)));
-    added = childrenOf(destroyed, others, round).map(blockOf);
+    added = childrenOf(destroyed, others, needed, round).map(blockOf);
   }
   return needed;
 }
 
 /**
- * The `candidates` whose objects depend on those of `parents`. A dependency names only a block, so a replacement that may
- * prove needless counts only if an argument that forces it holds a value of one of those objects.
+ * The `candidates` whose objects depend on those of `parents`, and that this round destroys first. One that holds neither the ID
+ * nor the name of a parent waits if taking it now could do harm: a needless replacement, or a split ephemeral value.
  */
 function childrenOf(
   parents: readonly ResourceInstanceChange[],
   candidates: readonly ResourceInstanceChange[],
+  needed: ReadonlySet<string>,
   round: Round,
 ): readonly ResourceInstanceChange[] {
   const blocks = new Set(parents.map(blockOf));
-  const values = new Set(parents.flatMap(({ change }) => stringsIn(change.before)));
-  const holdsValue = ({ requiredReplace, change }: ResourceInstanceChange): boolean =>
-    requiredReplace.flatMap((path) => stringsIn(valueAt(change.before, path))).some((text) => values.has(text));
+  const handles = new Set(parents.flatMap(({ change }) => handlesOf(change.before)));
+  const holdsHandle = ({ requiredReplace, change }: ResourceInstanceChange): boolean =>
+    requiredReplace.flatMap((path) => stringsIn(valueAt(change.before, path))).some((text) => handles.has(text));
+  const undecided = new Set(
+    round.run.results.changes
+      .filter(mayProveNeedless)
+      .map(blockOf)
+      .filter((name) => !needed.has(name)),
+  );
+  const isHarmless = (change: ResourceInstanceChange): boolean =>
+    ephemeralsSentBy(change, round).length === 0 &&
+    ![blockOf(change), ...dependenciesOf(blockOf(change), round)].some((name) => undecided.has(name));
   return candidates
     .filter((change) => storedObject(change, round)?.dependencies.some((name) => blocks.has(name)))
-    .filter((change) => !mayProveNeedless(change) || holdsValue(change));
+    .filter((change) => holdsHandle(change) || isHarmless(change));
 }
 
 function stringsIn(value: Value = dynamicNull): readonly string[] {
@@ -72,9 +84,8 @@ function stringsIn(value: Value = dynamicNull): readonly string[] {
 /** Leaves out the sources behind a replacement that may prove needless once another source has been applied. */
 function firstSources(sources: readonly string[], round: Round): readonly string[] {
   const { changes } = round.run.results;
-  const updated = new Set(changes.filter(({ change }) => change.action === "update").map(blockOf));
-  const updatedSources = new Set(sources.filter((name) => updated.has(name)));
-  const followsSource = (name: string): boolean => dependenciesOf(name, round).some((each) => updatedSources.has(each));
+  const managed = new Set(sources.filter((name) => round.blocks.get(name)?.config.mode === "managed"));
+  const followsSource = (name: string): boolean => dependenciesOf(name, round).some((each) => managed.has(each));
   const undecided = new Set(changes.filter(mayProveNeedless).map(blockOf).filter(followsSource));
   return sources.filter((name) => ![name, ...dependenciesOf(name, round)].some((each) => undecided.has(each)));
 }
