@@ -13,9 +13,7 @@ const { values: options, positionals } = parseArgs({
   options: { seed: { type: "string", default: "1" } },
 });
 const { pick } = createRandom(Number(options.seed));
-const { looksSecret, stringsWithKeyNames } = await importSource(
-  "packages/language/lint/src/secrets/looks-secret.ts",
-);
+const { looksSecret, stringsWithKeyNames } = await importSource("packages/language/lint/src/secrets/looks-secret.ts");
 const { variableValues } = await importSource("oracles/drift/variable-values.mjs");
 
 /** The distinct pairs of a name and a string. */

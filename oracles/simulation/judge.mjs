@@ -22,7 +22,7 @@ export function flawsOf({ error, objects, stored }) {
 /** How `ours` is worse than `control`, as sentences. Nothing is worse than a control that has not ended well. */
 export function findWorse(ours, control, context) {
   const { graph, before, wasInterrupted, way } = context;
-  if (flawsOf(control).length > 0 || ignoresLifecycle(control, context)) return [];
+  if (flawsOf(control).length > 0 || ignoresLifecycle(control, context) || overwritesOthers(control, before)) return [];
   // A control whose stages have stored different passwords has done the harm that this refusal prevents.
   if (ours.error?.startsWith("Ephemeral value would differ") && splitSecrets(control.objects).length > 0) return [];
   const flaws = flawsOf(ours);
@@ -51,12 +51,18 @@ function ignoresLifecycle({ objects, calls }, { graph, before, way }) {
   const isCreatedLater = ({ owner }, index) =>
     calls.slice(index).some((call) => call.operation === "create" && call.owner === owner);
   return (
-    lostTriggers(objects, before, graph).length > 0 ||
+    lostTriggers(objects, before, graph, { countsUnknown: true }).length > 0 ||
     calls.some(
       (call, index) =>
         call.operation === "delete" && inheriting.includes(nodeIdOf(call)) && isCreatedLater(call, index),
     )
   );
+}
+
+/** A control that has lost track of its objects may create one over another's, and so hand over that one's data. */
+function overwritesOthers({ calls }, before) {
+  const isOfOther = ({ owner, object }) => before.some((old) => old.serial === object?.serial && old.owner !== owner);
+  return calls.some((call) => call.operation === "create" && isOfOther(call));
 }
 
 /** Whether a fault is one that staging with -target causes, and that a single apply does not. */
@@ -91,9 +97,12 @@ function describeObjects({ objects, stored }, graph) {
 }
 
 /** The old objects whose `replace_triggered_by` names something that has really changed. */
-function lostTriggers(objects, before, graph) {
+function lostTriggers(objects, before, graph, { countsUnknown = false } = {}) {
   const hasFired = ({ node, attribute }) => {
     const [old, now] = [before, objects].map((list) => list.find(({ owner }) => [node, `${node}[0]`].includes(owner)));
+    // A plan that replaces the object does not know an argument that comes from a lookup.
+    const isLookedUp = ["setting", "lookup"].includes(nodeOf(graph, node)?.values[attribute]?.kind);
+    if (countsUnknown && isLookedUp && old && now && old.id !== now.id) return true;
     return old && now && (attribute ? [attribute] : ["id", ...argumentNames]).some((name) => old[name] !== now[name]);
   };
   return objects

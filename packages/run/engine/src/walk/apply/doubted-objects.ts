@@ -1,4 +1,4 @@
-import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsProviderConfig } from "@landform/addrs";
 import {
   type Diagnostic,
   DiagnosticList,
@@ -7,9 +7,11 @@ import {
   type SourceRange,
 } from "@landform/diagnostics";
 import { type DoubtedObject, formatObject } from "@landform/plan";
+import type { StoredObject } from "@landform/state";
 import { errorAt } from "../../diagnostics.js";
 import type { DestroyVertex, ProviderVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
+import { parseObject } from "../../shared-objects/fields.js";
 import { configureProvider } from "../configure-provider.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
@@ -39,11 +41,31 @@ export async function settleDoubtedObjects(run: ApplyRun, diags: DiagnosticSink)
   const settle = async (object: DoubtedObject): Promise<void> => {
     if ((await lookFor(object, run, diags)) !== "exists") return;
     const { address } = object;
-    const isOrphan = plan.mode === "normal" && !run.deferred.has(formatAbsResourceInstance(address));
-    if (isOrphan) diags.add(stillExists(formatObject(object), "is no longer declared"));
+    // The next round plans with the real settings.
+    const isOrphan = plan.mode === "normal" && plan.deferred.length === 0;
+    if (isOrphan && wasOverwritten(object, run)) forget(object, run);
+    else if (isOrphan) diags.add(stillExists(formatObject(object), "is no longer declared"));
     else context.onEvent?.({ kind: "decided", address, planned: "forget", outcome: "keep" });
   };
   await Promise.all(plan.doubtedObjects.filter((object) => !changed.has(formatObject(object))).map(settle));
+}
+
+/** Whether this apply has created an object with the same ID, as for a block that is renamed without `moved`. */
+function wasOverwritten({ address, deposedKey }: DoubtedObject, { plan, working }: ApplyRun): boolean {
+  const idOf = (stored: StoredObject | undefined): unknown => stored && parseObject(stored.attributesJson).id;
+  const id = idOf(working.getObject(address, deposedKey));
+  const provider = working.getResource(address)?.provider;
+  if (typeof id !== "string" || provider === undefined) return false;
+  return plan.changes
+    .filter((each) => each.change.action === "create" && each.condition === undefined)
+    .filter((each) => each.address.resource.type === address.resource.type)
+    .filter((each) => formatAbsProviderConfig(each.provider) === formatAbsProviderConfig(provider))
+    .some((each) => idOf(working.getObject(each.address)) === id);
+}
+
+function forget(object: DoubtedObject, run: ApplyRun): void {
+  const provider = run.working.getResource(object.address)?.provider;
+  if (provider !== undefined) run.record({ kind: "object", in: "working", ...object, object: undefined, provider });
 }
 
 /** Destroy a doubted object if it exists. A provider whose settings are still unknown would only pretend to. */

@@ -56,6 +56,13 @@ export function handlesOf(object: Value): readonly string[] {
   return [...identifiers, "name"].flatMap((name) => attributeText(object, name) || []);
 }
 
+/** Whether the ID of `object` has `name` as a part before its last, as `shop.sales` has `shop`. */
+export function isBelow(object: Value, name: string): boolean {
+  return delimited(attributeText(object, "id") ?? "")
+    .slice(0, -1)
+    .includes(delimited(name));
+}
+
 export function isInId(object: Value, text: string): boolean {
   return identifiers.some((name) => attributeText(object, name)?.includes(text));
 }

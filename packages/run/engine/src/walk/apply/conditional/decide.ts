@@ -111,6 +111,8 @@ async function decideCreation(
     decisions.keep(vertex.change);
     return inPlace;
   }
+  // The read has found only the defaults of the new parent.
+  if (decisions.hasNewParent(vertex.change, object.value)) return "as planned";
   // The service overwrites such an object or refuses the creation, so there is never a second one.
   if (isIdMadeOf(object.value, config, instance.block.schema.block)) return "as planned";
   diags.add(stillExists(instance.name, "needs a change that the plan did not show", instance.config.range));

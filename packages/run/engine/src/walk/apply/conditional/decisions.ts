@@ -1,9 +1,11 @@
+import type { Value } from "@landform/cty";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { ApplyGraphInput } from "../../../graph/apply-graph-input.js";
 import { objectBefore } from "../../../graph/ordering/object-before.js";
 import type { Sources } from "../../../graph/value-sources.js";
 import { type ApplyVertex, isConfigVertex, type ResourceVertex, type Vertex } from "../../../graph/vertex.js";
 import { blocksIn, ChangedBlocks } from "../../conditional/changed-blocks.js";
+import { handlesOf, isBelow } from "../../conditional/object-names.js";
 import { Obstacles } from "../../conditional/obstacles.js";
 import { Ties } from "../../conditional/ties.js";
 
@@ -45,6 +47,16 @@ export class Decisions {
     for (const change of this.ties.makeCertain(open, (each) => !this.isOpen(each)))
       if (this.replacements.has(change)) this.#onReplace(change);
     return open.length > 0;
+  }
+
+  /** Whether the ID of `object` names a dependency of which this apply makes a new object. */
+  hasNewParent(change: Change, object: Value): boolean {
+    const blocks = this.#blocks;
+    return blocks
+      .dependenciesOf(change)
+      .flatMap((block) => blocks.changesOf(block))
+      .filter((parent) => this.ties.certain.has(parent))
+      .some((parent) => handlesOf(parent.change.after).some((name) => isBelow(object, name)));
   }
 
   blocksReadBy(change: Change): readonly ResourceVertex[] {

@@ -60,11 +60,7 @@ export function keepOldObjects(round: Round, usedBlocks: ReadonlySet<string>): v
   const { results } = round.run;
   const stays = (change: ResourceInstanceChange): boolean =>
     destructionOf(change, round) === "late" && usedBlocks.has(blockOf(change));
-  // While such a deletion is pending, every round would put off the read again.
-  const awaitedByReads = new Set([...round.run.facts.values()].flatMap(({ readsAfter }) => readsAfter));
-  const delaysRead = (change: ResourceInstanceChange): boolean =>
-    change.deposedKey === undefined && awaitedByReads.has(blockOf(change));
-  results.deferChanges((change) => change.change.action === "delete" && stays(change) && !delaysRead(change));
+  results.deferChanges((change) => change.change.action === "delete" && stays(change));
   for (const replacement of results.changes.filter((change) => change.change.action !== "delete" && stays(change))) {
     const address = formatAbsResourceInstance(replacement.address);
     results.addDeferred({ reason: "deferred_prereq", address, change: deletionOfOld(replacement, round) });

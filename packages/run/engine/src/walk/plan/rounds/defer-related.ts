@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
 import { nullValue, unknownValue } from "@landform/cty";
 import { noBytes } from "@landform/diagnostics";
 import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
@@ -63,8 +63,14 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
   // One apply would replace, update or destroy the waiting object in step with this change.
   const affectsUsers = isUsed && canTrigger(action, context.dialect);
   const mayTakeName = resource.mode === "managed" && waiting.types.has(typeOf(change));
+  // With its real settings, the provider may find the object after all.
+  const isDoubted =
+    action === "create" &&
+    results.unsureProviders.has(formatAbsProviderConfig(change.provider)) &&
+    results.previousRun.getObject(change.address) !== undefined;
   return (
     affectsUsers ||
+    isDoubted ||
     mayTakeName ||
     mayProveNeedless(change) ||
     results.hasDeferred(module, dependenciesOf(name, round)) ||
