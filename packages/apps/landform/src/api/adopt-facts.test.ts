@@ -261,6 +261,13 @@ describe("a database", () => {
     });
   });
 
+  it("is left out with the name of its type, if its ID is given with another type", async () => {
+    expect(await (await accountWith(objects)).project.adopt(["aws_db_instance=writer"])).toMatchObject({
+      objects: [],
+      skipped: [{ reason: "it belongs to the type aws_rds_cluster_instance, so adopt that type" }],
+    });
+  });
+
   it("refers to its cluster", async () => {
     const { project } = await accountWith({ ...objects, rds_cluster: [{ id: "shop", cluster_identifier: "shop" }] });
     await project.adopt(["aws_rds_*"], { write: true });

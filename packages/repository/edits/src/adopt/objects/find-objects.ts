@@ -136,8 +136,9 @@ class Finder {
   async reasonToOmit(object: FoundObject): Promise<Omission | undefined> {
     const { type, search, provider, data } = object;
     const isExcluded = this.#input.exclusions.hasObject(object, await this.#excludedImportIds(object));
-    const properType = search.source ? undefined : await this.#servicesOf(provider).properTypeOf(type, data);
-    if (properType !== undefined && this.#isListedOrExcluded(properType)) return "otherType";
+    const properType = await this.#servicesOf(provider).properTypeOf(type, data);
+    if (properType !== undefined && search.source === undefined && this.#isListedOrExcluded(properType))
+      return "otherType";
     const manager = this.#input.managed.find(object);
     if (manager !== undefined) {
       if (search.source !== undefined) this.skip(object, `it is ${formatManaged(manager)} already`);
