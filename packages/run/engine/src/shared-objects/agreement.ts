@@ -18,6 +18,8 @@ function agree(a: unknown, b: unknown, gaps: Gaps): boolean {
   if (a === b || a === undefined || b === undefined) return true;
   if (isEmpty(a) || isEmpty(b)) return gaps === "ignored" || (isEmpty(a) && isEmpty(b));
   if (typeof a === "string" && typeof b === "string") return areEqualDocuments(a, b);
+  // A policy can write a list of one element as that element, and each address keeps its own spelling.
+  if (Array.isArray(a) !== Array.isArray(b)) return agree([a].flat(), [b].flat(), gaps);
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   const names = Object.keys(a);
   return (

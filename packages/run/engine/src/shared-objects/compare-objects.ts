@@ -17,7 +17,7 @@ export function compareObjects(a: Proof, b: Proof): Likeness {
   if (sharesGlobalId && a.globalId === first.attributes.get(uidField)) return "same";
   if (differ(first.endpoints, second.endpoints)) return "different";
   if (differ(withoutApiVersion(a.globalId), withoutApiVersion(b.globalId))) return "different";
-  if (first.type !== second.type) return sharesGlobalId && describeOneObject(a, b) ? "same" : "different";
+  if (first.type !== second.type) return sharesGlobalId ? compareAcrossTypes(a, b) : "different";
   // The parts of one parent can all repeat its global ID, but each has its own `id`.
   if (sharesGlobalId && first.attributes.get("id") === second.attributes.get("id")) {
     // An import leaves an argument empty if the service does not return it.
@@ -38,6 +38,22 @@ const apiVersionOfLink = /^(https:.*?)\/(?:v\d\w*|beta)\//;
 
 function withoutApiVersion(globalId: string | undefined): string | undefined {
   return globalId?.replace(apiVersionOfLink, "$1/");
+}
+
+const overlapOfSimilarTypes = 0.75;
+
+/**
+ * Compare two objects with one global ID. An alias, such as `aws_alb_listener`, has all attributes of the other type.
+ * A variant, such as `aws_default_route_table`, has most of them, but so may a setting of a small object.
+ */
+function compareAcrossTypes(a: Proof, b: Proof): Likeness {
+  if (describeOneObject(a, b)) return "same";
+  const [first, second] = [a.evidence.attributes, b.evidence.attributes];
+  if (first.get("id") !== second.get("id")) return "different";
+  const overlap = [...first.keys()].filter((name) => second.has(name)).length / Math.max(first.size, second.size);
+  if (overlap === 1 && agreeOn(returnedAttributes(a.evidence, b.evidence), a.evidence, b.evidence, "ignored"))
+    return "same";
+  return overlap >= overlapOfSimilarTypes ? "possible" : "different";
 }
 
 const fewestCommonValues = 3;

@@ -27,16 +27,19 @@ export const requiredArgumentsOf = memoize(({ block }: Schema): readonly string[
 ]);
 
 const endpointSetting = /(?:^|_)(?:endpoints?|host|address|server|url)$/;
+/** This service of AWS only signs in, so its endpoint does not say where objects are. */
+const signInService = "sts";
 
 /** The servers that a provider's unmarked settings name, as a text to compare. Empty if it uses its default. */
 export function endpointsOf(settings: Value): string {
   if (settings.kind !== "known") return "";
   const named = [...asMap(settings)].filter(([name]) => endpointSetting.test(name));
-  const servers = named.flatMap(([, value]) => stringsIn(plainData(value))).map((text) => text.replace(/\/$/, ""));
+  const servers = named.flatMap(([, value]) => serversIn(plainData(value))).map((text) => text.replace(/\/$/, ""));
   return [...new Set(servers)].toSorted().join(" ");
 }
 
-function stringsIn(data: unknown): readonly string[] {
+function serversIn(data: unknown): readonly string[] {
   if (typeof data === "string") return data === "" ? [] : [data];
-  return typeof data === "object" && data !== null ? Object.values(data).flatMap(stringsIn) : [];
+  if (typeof data !== "object" || data === null) return [];
+  return Object.entries(data).flatMap(([name, value]) => (name === signInService ? [] : serversIn(value)));
 }
