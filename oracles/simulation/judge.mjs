@@ -1,6 +1,6 @@
 // Judges an apply by what is in the cloud. An empty next plan would show neither a lost trigger nor two different passwords.
 //
-// An outcome is `{ error, excess, objects, stored }`: the first error of the last command, what went beyond the plan, the cloud's
+// An outcome is `{ error, output, calls, objects, stored }`: the last command's first error, all that was printed, the writes, the cloud's
 // objects, and the state's resource instances. `before` has the cloud's objects at the start.
 import { dependenciesOf, nodeOf } from "../../tests/kit/cloud/graph.mjs";
 import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
@@ -45,13 +45,13 @@ export function findWorse(ours, control, context) {
 }
 
 /** Staging with -target can lose a trigger, or the `create_before_destroy` that a source inherits. That is no good end either. */
-function ignoresLifecycle({ objects, calls }, { graph, before, way }) {
+function ignoresLifecycle({ objects, calls, output }, { graph, before, way }) {
   if (way === "direct") return false;
   const inheriting = graph.nodes.flatMap((node) => (node.createsFirst ? [...dependenciesOf(graph, node)] : []));
   const isCreatedLater = ({ owner }, index) =>
     calls.slice(index).some((call) => call.operation === "create" && call.owner === owner);
   return (
-    lostTriggers(objects, before, graph, { countsUnknown: true }).length > 0 ||
+    lostTriggers(objects, before, graph, output).length > 0 ||
     calls.some(
       (call, index) =>
         call.operation === "delete" && inheriting.includes(nodeIdOf(call)) && isCreatedLater(call, index),
@@ -96,13 +96,18 @@ function describeObjects({ objects, stored }, graph) {
   });
 }
 
-/** The old objects whose `replace_triggered_by` names something that has really changed. */
-function lostTriggers(objects, before, graph, { countsUnknown = false } = {}) {
+/** The old objects whose `replace_triggered_by` names something that has really changed, or that the printed `plans` change. */
+function lostTriggers(objects, before, graph, plans = "") {
   const hasFired = ({ node, attribute }) => {
     const [old, now] = [before, objects].map((list) => list.find(({ owner }) => [node, `${node}[0]`].includes(owner)));
-    // A plan that replaces the object does not know an argument that comes from a lookup.
-    const isLookedUp = ["setting", "lookup"].includes(nodeOf(graph, node)?.values[attribute]?.kind);
-    if (countsUnknown && isLookedUp && old && now && old.id !== now.id) return true;
+    const target = nodeOf(graph, node);
+    const firesInPlan = attribute === undefined || (target?.values[attribute]?.kind ?? "literal") !== "literal";
+    if (
+      target &&
+      firesInPlan &&
+      new RegExp(`\\.${target.label}(\\[\\d+\\])? (will be updated|must be replaced)`).test(plans)
+    )
+      return true;
     return old && now && (attribute ? [attribute] : ["id", ...argumentNames]).some((name) => old[name] !== now[name]);
   };
   return objects

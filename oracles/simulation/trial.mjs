@@ -131,7 +131,7 @@ class CommitTrial {
     const stored = world.state.resources
       .filter(({ mode }) => mode === "managed")
       .flatMap(({ instances }) => instances.map(({ attributes }) => attributes));
-    return { error: errorOf(result), excess, calls, stored, objects: cloud.objects };
+    return { error: errorOf(result), output: world.output, excess, calls, stored, objects: cloud.objects };
   }
 }
 
