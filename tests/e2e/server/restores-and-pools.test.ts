@@ -10,6 +10,7 @@ describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => 
   const operate = (flag) => sandbox().run(["server", flag], { env: server.readEnvironment("server.env") });
   const browser = async () => ({ Cookie: await server.signIn(server.token), Origin: server.url });
   const page = async (path) => (await server.send("GET", `/app/default/${path}`, { headers: await browser() })).text;
+  const list = async () => (await server.send("GET", "/app/default", { headers: await browser() })).text;
   const submit = async (fields) =>
     server.send("POST", "/forms", { body: new URLSearchParams(fields).toString(), headers: await browser() });
   const untilApplied = (id) => until(async () => (await server.run(id)).status === "applied");
@@ -18,6 +19,7 @@ describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => 
     const [pipeline, saving] = [await server.workspace(), await server.workspace()];
     await server.apply(pipeline, code("a"));
     expect(await operate("-declare-restore")).toMatchObject({ code: 0 });
+    expect(await list()).toMatch(/may have lost writes.*>Held</s);
 
     const unchanged = await server.startRun(pipeline, code("a"), { "auto-apply": true });
     expect(await server.settled(unchanged)).toMatchObject({ status: "planned_and_finished" });
@@ -42,7 +44,8 @@ describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => 
     expect((await operate("-end-restore")).stdout).toContain("by themselves again: 1.");
     await server.api("POST", `/runs/${manual}/actions/apply`);
     await untilApplied(manual);
-    expect(await page((await server.workspace()).name)).not.toContain("restored");
+    expect(await page((await server.workspace()).name)).not.toContain("restore");
+    expect(await list()).not.toMatch(/may have lost writes|>Held</);
   });
 
   it("moves a queued run with its workspace, and says where it ran", async () => {

@@ -26,7 +26,7 @@ const totals: readonly {
   },
   {
     name: "restored_workspaces",
-    help: "Workspaces whose next apply needs a person, because the database has been restored",
+    help: "Workspaces whose next apply needs a person, because a failover or a restore may have lost writes",
     read: ({ query }) => countRows(query.selectFrom("workspaces").where("isRestored", "=", true)),
   },
   {

@@ -20,6 +20,7 @@ import { apiForm, type Choice, linkField, select, textField } from "./api-forms.
 import { runTitle, tagLinks, workspacePath } from "./describe.js";
 import { ago, type Html, pager, type Tone, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabPath } from "./organization-frame.js";
+import { restoreHoldNotice } from "./restore-notice.js";
 import { statusBadges, withCurrentRuns } from "./workspace-status.js";
 
 const statusTexts: Readonly<Record<WorkspaceStatus, string>> = {
@@ -86,6 +87,7 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
   const body = html`<div class="heading">
       <h1>Workspaces <span class="muted">${page.total}</span></h1>${creationForm(request, projects, query)}
     </div>
+    ${await restoreHoldNotice(request)}
     ${record.workspaceCount > 0 && html`${statusTiles(query, counts)}${filterForm(request, query, projects)}`}
     ${urgent.length > 0 && section("Needs attention", urgent)}
     ${urgent.length === 0 ? section(false, others) : others.length > 0 && section("Everything else", others)}

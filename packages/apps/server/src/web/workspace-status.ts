@@ -31,6 +31,7 @@ export function statusBadges(workspace: Workspace, run: Run | undefined): Html {
   return html`${[
     run && !isOverruled && link(run.id, statusBadge(run)),
     staysBehind(workspace) && link(undefined, badge("attention", "Behind")),
+    workspace.isRestored && link(undefined, badge("attention", "Held")),
     waitsInGroup && link(undefined, badge("busy", "Catching up")),
     drift?.status === "drifted" && link(drift.runId, badge("attention", "Drifted")),
     drift?.status === "failed" && link(drift.runId, badge("bad", "Drift check failed")),
