@@ -1,9 +1,12 @@
 // @module-tag long
 
+import { once } from "node:events";
+import { existsSync, writeFileSync } from "node:fs";
+import { setTimeout } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
-import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { sandbox } from "../../support/sandbox.js";
+import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
 
 const main = `resource "terraform_data" "subnet" {}
 resource "terraform_data" "mount" { for_each = toset([terraform_data.subnet.id]) }\n`;
@@ -16,6 +19,12 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     return run["next-round-run-id"];
   };
   const namesIn = async (workspace) => (await server.state(workspace)).resources.map(({ name }) => name).sort();
+  const page = async (path: string) =>
+    (await server.send("GET", `/app/default${path}`, { headers: { Cookie: await server.signIn(server.token) } })).text;
+  const counts = async (path: string) => {
+    const { attributes } = await server.api("GET", path);
+    return ["additions", "changes", "destructions"].map((name) => attributes[`resource-${name}`]);
+  };
 
   it("asks for each round, and finishes them before a newer run", async () => {
     const workspace = await server.workspace();
@@ -33,14 +42,108 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await namesIn(workspace)).toEqual(["mount", "newer", "subnet"]);
   });
 
+  it("passes a round's files to the next, and adds the rounds up", async () => {
+    const workspace = await server.workspace();
+    const writing = main.replace("{}", '{\n provisioner "local-exec" { command = "printf new >note; rm gone" }\n}');
+    const reading = writing.replace(
+      /\{ (for_each.*) \}/,
+      '{\n $1\n provisioner "local-exec" { command = "grep new note && test ! -e gone" }\n}',
+    );
+    const first = await server.startRun(
+      workspace,
+      { "main.tf": reading, note: "old", gone: "" },
+      { rounds: true, "auto-apply": true },
+    );
+    const second = await nextRound(first);
+    expect(await server.settled(second)).toMatchObject({ status: "applied", "previous-round-run-id": first });
+    expect(server.sql(`SELECT count(*) FROM run_artifacts WHERE run_id = '${first}' AND name = 'files'`)).toBe("0");
+    expect(await server.log(first, "apply")).not.toMatch(/apply again|Warning/);
+    expect(await page(`/${workspace.name}/runs/${first}`)).toMatch(
+      new RegExp(`Round applied.*${second}">Round 2.*All rounds.*2 added`, "s"),
+    );
+    expect(await page(`/${workspace.name}/runs/${second}`)).toContain("<h1>Apply (round 2)");
+  });
+
+  it("does not count a kept object as destroyed", async () => {
+    const workspace = await server.workspace();
+    const ownedBy = (
+      owner: string,
+    ) => `resource "terraform_data" "network" { input = { zone = "a", owner = "${owner}" } }
+resource "terraform_data" "disk" { triggers_replace = terraform_data.network.output.zone }`;
+    await server.apply(workspace, ownedBy("ann"));
+    const run = await server.apply(workspace, ownedBy("bob"));
+    expect(await counts(`/plans/${run.replace("run", "plan")}`)).toEqual([1, 1, 1]);
+    expect(await counts(`/applies/${run.replace("run", "apply")}`)).toEqual([0, 1, 0]);
+  });
+
+  it.for([false, true])(
+    "applies deferred changes after a drain only with auto-apply: %s",
+    async (isAutomatic, { onTestFinished }) => {
+      const name = `draining-${isAutomatic}`;
+      const pool = await server.api("POST", "/organizations/default/agent-pools", resource({ name }));
+      const workspace = await server.workspace({ "execution-mode": "agent", "agent-pool-id": pool.id });
+      const gate = `${server.directory}/${name}`;
+      const startWorker = async () => {
+        const worker = await server.startWorker(`-pool=default/${name}`, "-drain=60s");
+        const exit = once(worker, "exit");
+        const drain = async () => {
+          worker.kill();
+          await exit;
+        };
+        onTestFinished(drain);
+        return drain;
+      };
+      const drain = await startWorker();
+      const command = `touch note ${gate}.begun; until [ -e ${gate} ]; do sleep 0.2; done`;
+      const files = `${main.replace("{}", `{\n provisioner "local-exec" { command = "${command}" }\n}`)}
+resource "terraform_data" "route" {
+  input = terraform_data.subnet.id
+  provisioner "local-exec" { command = "cat note" }
+}`;
+      const run = await server.startRun(workspace, files, { rounds: true, "auto-apply": isAutomatic });
+      const approve = () => server.api("POST", `/runs/${run}/actions/apply`);
+      if (!isAutomatic) await server.settled(run).then(approve);
+      await until(() => existsSync(`${gate}.begun`));
+      const drained = drain();
+      await setTimeout(2000);
+      writeFileSync(gate, "");
+      await drained;
+      await startWorker();
+      if (!isAutomatic) {
+        expect((await server.settled(run))["hold-reason"]).toContain("does not cover the changes that were deferred");
+        expect(await namesIn(workspace)).toEqual(["subnet"]);
+        await approve();
+      }
+      expect((await server.settled(run)).status).toBe("applied");
+      expect(await counts(`/applies/${run.replace("run", "apply")}`)).toEqual([3, 0, 0]);
+      expect(await server.log(run, "apply")).not.toContain("Error");
+    },
+  );
+
+  it.skipIf(!haveTerraform)("fails Terraform before it changes anything (needs it)", async ({ onTestFinished }) => {
+    const workspace = await server.workspace();
+    const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
+    const box = sandbox({ "main.tf": cloud + main, "landform.hcl": "rounds = true" }, onTestFinished);
+    const terraform = (...args: string[]) =>
+      box.run(args, { program: "terraform", env: { ...server.env, TF_CLI_ARGS: "-no-color" } });
+    await terraform("init");
+    expect((await box.run(["plan", "-out=saved"], { env: server.env })).code).toBe(0);
+    for (const argument of ["saved", "-auto-approve"]) {
+      const { code, stdout, stderr } = await terraform("apply", argument);
+      expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("This client cannot apply in rounds")]);
+    }
+    expect(server.sql(`SELECT count(*) FROM state_versions WHERE workspace_id = '${workspace.id}'`)).toBe("0");
+    expect((await terraform("apply", "-auto-approve", "-target=terraform_data.subnet")).code).toBe(0);
+  });
+
   it("shows where a failed apply has stopped", async () => {
     const workspace = await server.workspace();
     const failing = 'resource "terraform_data" "a" {\n provisioner "local-exec" { command = "exit 1" }\n}';
     const run = await server.startRun(workspace, failing, { "auto-apply": true });
     expect((await server.settled(run)).status).toBe("errored");
-    const headers = { Cookie: await server.signIn(server.token) };
-    const page = await server.send("GET", `/app/default/${workspace.name}/runs/${run}`, { headers });
-    expect(page.text).toContain("The apply has stopped. Changes: 0 done, 1 failed, 0 skipped.");
+    expect(await page(`/${workspace.name}/runs/${run}`)).toContain(
+      "The apply has stopped. Changes: 0 done, 1 failed, 0 skipped.",
+    );
   });
 
   it("fails the round that makes no progress", async () => {

@@ -8,7 +8,9 @@ export function entryTable({ entries, noun = "Root" }: Report): readonly string[
   const isDone = ({ outcome }: ReportEntry): boolean => outcome === "planned" || outcome === "applied";
   const hasRow = (entry: ReportEntry): boolean =>
     entry.plan ? !isUnchanged(entry) : !isDone(entry) || entry.url !== undefined;
-  const alike = groupBy(entries.filter(hasRow), ({ outcome, plan }) => `${outcome} ${plan && changesKey(plan)}`);
+  const alike = groupBy(entries.filter(hasRow), ({ outcome, plan, applied }) =>
+    JSON.stringify([outcome, plan && changesKey(plan), applied]),
+  );
   const rows = [...alike.values()].map(tableCellsOf);
   const titles = [noun, "Add", "Change", "Destroy", "Other", "Result"];
   const hasOneResult = rows.every((cells) => cells.at(-1) === rows[0]?.at(-1)) && entries.every(isDone);
@@ -27,7 +29,8 @@ export function entryTable({ entries, noun = "Root" }: Report): readonly string[
  * Whether an entry can be listed under "No changes": its plan is complete, has no errors, and at most reads data
  * sources.
  */
-function isUnchanged({ plan, outcome }: ReportEntry): boolean {
+function isUnchanged({ plan, applied, outcome }: ReportEntry): boolean {
+  if (applied && applied.add + applied.change + applied.destroy > 0) return false;
   if (plan === undefined || !["planned", "applied", "skipped"].includes(outcome)) return false;
   const { add, change, destroy, others } = tallyOf([plan]);
   const onlyReads = plan.mode !== "refresh-only" && add + change + destroy + others.length === 0;
@@ -35,8 +38,8 @@ function isUnchanged({ plan, outcome }: ReportEntry): boolean {
 }
 
 function tableCellsOf(alike: readonly ReportEntry[]): readonly string[] {
-  const { plan, outcome = "" } = alike[0] ?? {};
-  const tally = plan && tallyOf([plan]);
+  const { plan, applied, outcome = "" } = alike[0] ?? {};
+  const tally = plan && { ...tallyOf([plan]), ...applied };
   const [add = "", change = "", destroy = ""] = tally ? [tally.add, tally.change, tally.destroy].map(formatCount) : [];
   const counts = [add, change, tally?.destroy ? `**${destroy}**` : destroy];
   // Escape `|`, which ends a table cell even inside a code span.

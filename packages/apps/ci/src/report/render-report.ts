@@ -8,6 +8,7 @@ import {
   renderSharedChanges,
   tallyOf,
 } from "@landform/plan-view/review";
+import { entriesOfRounds } from "./entry-rounds.js";
 import { entryTable } from "./entry-table.js";
 import { markdownLink } from "./link.js";
 import type { Report, ReportEntry, ReportOutcome } from "./report.js";
@@ -26,7 +27,8 @@ const leastPlanLength = 2_000;
  * Render a report as a comment of at most `limit` UTF-8 bytes, with its commit status. The comment has a summary table
  * (at most a third of the limit), then errors and destructions, then collapsed diffs.
  */
-export function renderReport(report: Report, limit: number): RenderedReport {
+export function renderReport(given: Report, limit: number): RenderedReport {
+  const report = { ...given, entries: given.entries.flatMap(entriesOfRounds) };
   const { commit, entries, url, paragraphs = [], diagnostics = [] } = report;
   const { state, title } = report.verdict ?? statusAndTitleOf(report);
   const totals = formatTotals(report);
@@ -56,9 +58,12 @@ function formatTotals({ entries, diagnostics = [] }: Report): string {
     ({ plan, outcome }) => plan === undefined && outcome !== "planned" && outcome !== "applied",
   ).length;
   const parts = lacking > 0 ? [`No plan for ${formatCount(lacking)} of ${formatCount(entries.length)}.`] : [];
-  if (plans.some(hasChanges)) {
-    const { others, ...counts } = tallyOf(plans);
-    const main = Object.entries(counts).map(([verb, count]) => `${formatCount(count)} to ${verb}`);
+  if (plans.some(hasChanges) || entries.some(({ applied }) => applied)) {
+    const { others } = tallyOf(plans);
+    const counts = entries.flatMap(({ plan, applied }) => applied ?? (plan ? tallyOf([plan]) : []));
+    const main = (["add", "change", "destroy"] as const).map(
+      (verb) => `${formatCount(counts.reduce((sum, each) => sum + each[verb], 0))} to ${verb}`,
+    );
     parts.push(`${[...main, ...others].join(", ")}.`);
   } else if (lacking === 0 && !hasErrors(diagnostics) && !entries.some(({ outcome }) => outcome === "failed")) {
     parts.push("No changes.");

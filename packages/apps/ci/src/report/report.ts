@@ -25,6 +25,10 @@ export interface ReportEntry {
   readonly outcome: ReportOutcome;
   /** The plan with its secrets masked, as `reviewedPlan` returns it. */
   readonly plan?: PlanDetails | undefined;
+  /** What the apply has done. These counts take the place of the plan's. */
+  readonly applied?: Readonly<Record<"add" | "change" | "destroy", number>> | undefined;
+  /** The rounds that were applied before `plan`, oldest first. */
+  readonly earlierRounds?: readonly ReportEntry[];
   /** Short sentences about the plan as a whole. */
   readonly notes?: readonly string[];
   /** Errors and policy results. */

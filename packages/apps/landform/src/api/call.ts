@@ -140,7 +140,7 @@ export class Call {
   printDiagnostics(): void {
     if (this.print === undefined && this.jsonLog === undefined) return;
     const sources = fromDirectory(this.sources ?? { source: () => undefined }, this.#directory);
-    const fresh = sortDiagnostics(this.#diagnostics.slice(this.#printedDiagnostics));
+    const fresh = sortDiagnostics(this.#diagnostics.slice(this.#printedDiagnostics).map(asPrinted));
     this.#printedDiagnostics = this.#diagnostics.length;
     for (const diagnostic of withoutRepeats(fresh))
       this.jsonLog?.line(maskedDiagnosticLine(diagnostic, sources, this.#masker));
@@ -199,6 +199,11 @@ export class Call {
     if (this.deniedPlan) failedPlans.set(failure, { content: this.deniedPlan, secrets: this.secrets });
     return failure;
   }
+}
+
+/** A drain rejects the call, but the caller has asked for it, so the log shows no error. */
+function asPrinted(diagnostic: Diagnostic): Diagnostic {
+  return diagnostic.extra?.kind === "drained" ? { ...diagnostic, severity: "warning" } : diagnostic;
 }
 
 /** Name files as the command line does, and drop internal values, which may be sensitive. */

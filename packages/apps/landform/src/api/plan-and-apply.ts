@@ -284,7 +284,8 @@ function outcomeOf(call: Call, result: RunResult): ApplyOutcome {
   call.printDiagnostics();
   call.print?.(resultText(result, call.secrets));
   if (call.jsonLog) for (const line of maskedResultLines(result, call.secrets)) call.jsonLog.line(line);
-  showLine(call, deferredLine(result.plan, "apply"));
+  // The caller may start the next round by itself, so this line gives no advice.
+  showLine(call, deferredLine(result.plan, "plan"));
   const { added, changed, destroyed, imported, forgotten } = result.counts;
   const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
   return { outputs: outputsOf(result.state), summary, waiting: deferredBlocks(result.plan), warnings: call.warnings };

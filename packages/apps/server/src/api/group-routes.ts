@@ -51,7 +51,18 @@ function groupResource({ group, status, version, members, hiddenCount, mayApprov
   return { type: "run-groups", id: group.id, attributes };
 }
 
-function memberAttributes({ workspace, state, reason, wait, run, preview, shown, reads, causes }: MemberView): object {
+function memberAttributes({
+  workspace,
+  state,
+  reason,
+  wait,
+  run,
+  preview,
+  shown,
+  counts,
+  reads,
+  causes,
+}: MemberView): object {
   return {
     "workspace-id": workspace.id,
     "workspace-name": workspace.name,
@@ -61,7 +72,7 @@ function memberAttributes({ workspace, state, reason, wait, run, preview, shown,
     "run-id": run?.id ?? null,
     "preview-id": preview?.id ?? null,
     status: shown?.status ?? null,
-    summary: shown?.summary ?? null,
+    summary: counts,
     reads,
     causes: causes.map((cause) => ({
       "workspace-id": cause.workspace.id,

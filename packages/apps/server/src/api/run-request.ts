@@ -11,6 +11,7 @@ import { may } from "../security/access.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
 import { newestCommit } from "../vcs/connect-workspace.js";
 import { linkedId, only, readResource } from "./read-document.js";
+import { isClientWithoutRounds } from "./round-clients.js";
 
 const flag = z.boolean().default(false);
 
@@ -98,6 +99,7 @@ function optionsOf({ given, http: { req } }: RunCall): RunOptions {
     allowsEmptyApply: given["allow-empty-apply"],
     dialect: dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version")),
     needsTextLog: needsTextLog(req.header("Terraform-Version"), req.header("X-Terraform-Integration")),
+    ...(options.rounds !== true && isClientWithoutRounds(req) && { round: { version: 1, mustBeLast: true } }),
   };
 }
 

@@ -4,6 +4,7 @@ import { inRun } from "../http/finders.js";
 import { type AuthenticatedRequest, existing, param } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
+import { countsOf } from "../runs/counts.js";
 import { isPossible, mayDecide } from "../runs/decisions.js";
 import { isStartedByCommit, phaseStatus } from "../runs/status.js";
 import { formatWait, type Wait, waitOfRun } from "../runs/waits.js";
@@ -79,6 +80,7 @@ function attributesOf(run: Run, events: readonly RunEvent[]): object {
     "plan-only": kind === "speculative" || kind === "drift",
     "save-plan": kind === "saved",
     ...encodeRunOptions(options),
+    "previous-round-run-id": options.round?.previousRunId,
     ...(options.round?.remainder && { "needs-next-round": true, "next-round-run-id": options.round.nextRunId }),
   };
 }
@@ -135,7 +137,8 @@ export async function phaseResource(request: AuthenticatedRequest, run: Run, pha
     `${name}-at`,
     timeOf(events, ...actions),
   ]);
-  const summary = phase === "plan" || run.status === "applied" ? run.summary : null;
+  const applied = run.status === "applied" ? countsOf(run) : run.summary?.applied;
+  const summary = phase === "plan" ? run.summary : applied;
   const attributes = {
     status: phaseStatus(run, phase),
     "status-timestamps": Object.fromEntries(times),

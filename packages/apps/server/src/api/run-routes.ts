@@ -10,6 +10,7 @@ import { decide, decisions, forceExecute } from "../runs/decisions.js";
 import { startDriftCheck } from "../runs/drift.js";
 import { startWithDependents } from "../runs/group/start-with-dependents.js";
 import { catchUp, fixDrift, isRetryable, retryRun } from "../runs/repeat-run.js";
+import { roundsRefusal } from "../runs/rounds.js";
 import { hasPhaseEnded, isExecuting } from "../runs/status.js";
 import { findConfiguration } from "../store/configurations.js";
 import { readArtifact } from "../store/run-artifacts.js";
@@ -18,6 +19,7 @@ import { listRuns, type Run, type RunFilter, runOperations, unfinishedRuns } fro
 import { workspaceForUpdate } from "../store/workspaces.js";
 import { newestCommit } from "../vcs/connect-workspace.js";
 import { readDocument } from "./read-document.js";
+import { isCommandWithoutRounds } from "./round-clients.js";
 import { inRequestedWorkspace, runRequestOf } from "./run-request.js";
 import { phaseResource, runResource, runResources } from "./run-resources.js";
 import { send, sendList, sendNothing, sendPage } from "./send.js";
@@ -104,6 +106,9 @@ export const runRoutes: readonly Route[] = [
   ...decisions.map((decision) =>
     route(`POST /runs/:run/actions/${decision}`, "plan", inRun, async (request) => {
       const { comment, attempt: seenAttempt } = await readDocument(request, decisionDocument);
+      // Another client may have saved the plan.
+      if (decision === "apply" && request.run.options.round?.remainder && isCommandWithoutRounds(request.http.req))
+        throw new RequestError(422, `${roundsRefusal.summary}. ${roundsRefusal.detail}`);
       await decide(request.database, request.run.id, {
         decision,
         token: request.token,

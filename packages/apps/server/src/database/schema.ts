@@ -34,7 +34,7 @@ interface Narrowed {
       status: RunStatus;
       options: RunOptions;
       cancellation: Cancellation;
-      summary: PlanSummary;
+      summary: RunSummary;
       inputs: Inputs;
     }
   >;
@@ -157,6 +157,12 @@ export type Phase = "plan" | "apply";
 
 /** A job can neither read nor write `variables`. */
 export type StoredArtifactName = ArtifactName | "variables";
+
+/** The counts of a run's plan. */
+export interface RunSummary extends PlanSummary {
+  /** What the apply has done, once it has ended. Releases up to 0.6 did not record it. */
+  readonly applied?: PlanSummary;
+}
 
 /** `agent`: on the workers of a pool. */
 export type ExecutionMode = "remote" | "local" | "agent";

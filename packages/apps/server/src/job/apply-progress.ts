@@ -8,11 +8,11 @@ const reportIntervalMs = 500;
  * Run `apply`, and report the progress of each object to the worker. `redactedPlan` is the document that every reader of
  * the run can get. Addresses come only from there, and events add no text, so progress reveals nothing more.
  */
-export async function withProgress(
+export async function withProgress<T>(
   channel: Pick<WorkerChannel, "request">,
   redactedPlan: string,
-  apply: (onEvent: (event: ProjectEvent) => void) => Promise<unknown>,
-): Promise<void> {
+  apply: (onEvent: (event: ProjectEvent) => void) => Promise<T>,
+): Promise<T> {
   const objects = new Map(plannedObjects(redactedPlan).map((object) => [object.address, object]));
   const unreported = new Map<string, ObjectProgress>();
   const set = (object: ObjectProgress): void => {
@@ -29,7 +29,7 @@ export async function withProgress(
   send("startProgress", objects.values());
   const timer = setInterval(report, reportIntervalMs).unref();
   try {
-    await apply((event) => {
+    const result = await apply((event) => {
       if (!("address" in event)) return;
       // The old object of a replacement gets a deposed key that the plan does not have.
       const deposedKey = "deposedKey" in event ? event.deposedKey : undefined;
@@ -39,6 +39,7 @@ export async function withProgress(
     });
     // An update has no events if its unknown values turn out to be the present ones.
     for (const object of objects.values()) if (object.state !== "done") set({ ...object, state: "done" });
+    return result;
   } catch (error) {
     // A read that fails has no event.
     for (const object of objects.values()) if (object.state === "running") set({ ...object, state: "failed" });

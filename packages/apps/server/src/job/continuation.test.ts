@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { replacedObjects, unapprovedChanges, unknownOutcomes } from "./continuation.js";
+import { exceedsRound, replacedObjects, unapprovedChanges, unknownOutcomes } from "./continuation.js";
 
 const change = (actions: string, values = {}, rest = {}) => ({
   address: "a.b",
@@ -49,6 +49,14 @@ describe("unapprovedChanges", () => {
     },
   ])("stops at $name", ({ approved, rest }) => {
     expect(unapprovedChanges(approved, rest)).toContain("- a.b (");
+  });
+
+  it("tells a deferred change from one of the approved round", () => {
+    const changes = [{ ...creation.changes.changes[0], isDeferred: true }];
+    const deferring = { ...creation, changes: { name: "", isUnfinished: true, changes } };
+    expect(exceedsRound(deferring, creation)).toBe(true);
+    expect(exceedsRound(deferring, deferring)).toBe(false);
+    expect(exceedsRound(creation, creation)).toBe(false);
   });
 
   it("stops if actions were to be invoked", () => {

@@ -47,6 +47,8 @@ export interface ComparedPlan {
 export function unapprovedChanges(approved: ComparedPlan, rest: ComparedPlan): string | undefined {
   if ((approved.document.action_invocations?.length ?? 0) > 0)
     return "The apply was interrupted, and its plan invokes actions. It is not known which of them have run.";
+  if (rest.document.deferred_changes?.length && !approved.document.deferred_changes?.length)
+    return "The apply was interrupted, and the new plan leaves changes to another round.";
   const differing = new Set(
     changesBeyondReview([toRecordedRoot(approved.changes)], rest.changes).map(({ address }) => address),
   );
@@ -60,6 +62,12 @@ export function unapprovedChanges(approved: ComparedPlan, rest: ComparedPlan): s
     [...differing].map((address) => (actions.has(address) ? `${address} (${actions.get(address)})` : address)),
   );
   return `The apply was interrupted, and the new plan has changes that differ from the approved ones:\n${list}`;
+}
+
+/** Whether `rest` goes beyond the changes that `approved` was to make in its own round. */
+export function exceedsRound({ changes: approved }: ComparedPlan, rest: ComparedPlan): boolean {
+  const changes = approved.changes.filter(({ isDeferred }) => !isDeferred);
+  return changesBeyondReview([toRecordedRoot({ ...approved, changes })], rest.changes).length > 0;
 }
 
 /** The addresses among those to replace that already have another object than the approved plan saw. */

@@ -7,11 +7,12 @@ import {
   open,
   type PlanSettings,
 } from "landform";
-import { contentOf } from "landform/internal";
+import { addressesLeftToReplace, contentOf } from "landform/internal";
 import { withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
 import {
+  exceedsRound,
   openOperations,
   replacedObjects,
   requestedReplacements,
@@ -33,6 +34,7 @@ import {
   type Task,
 } from "./protocol.js";
 import { remainderOfPlan } from "./remainder.js";
+import { keepFilesForNextRound } from "./round-files.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -76,6 +78,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
     if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
+  if (outcome.kind === "applied" && task.keepsFiles) await keepFilesForNextRound(root, channel);
   return choosesTool && outcome.kind === "planned" ? { ...outcome, namesTool: true } : outcome;
 }
 
@@ -97,11 +100,11 @@ async function execute(
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
   const redacted = await channel.request({ kind: "readArtifact", name: "redacted-json" });
-  await withProgress(channel, redacted.toString(), (onEvent) =>
+  const { summary } = await withProgress(channel, redacted.toString(), (onEvent) =>
     // The saved plan lacks the ephemeral variables.
     job.project.apply(approved, { onEvent, variableFiles, ...applyOptions(job) }),
   );
-  return { kind: "applied" };
+  return { kind: "applied", summary };
 }
 
 function applyOptions({ task, channel, signal }: Job): ApplySettings {
@@ -161,10 +164,12 @@ async function continueApply(
     document: each.json(),
     changes: await comparablePlan(each, job.task.secrets),
   });
+  const [before, after] = [await compared(approvedPlan), await compared(plan)];
   const holdReason =
-    job.task.holdReason ??
+    (job.task.holdsOnlyDeferred ? undefined : job.task.holdReason) ??
     unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ??
-    unapprovedChanges(await compared(approvedPlan), await compared(plan));
+    unapprovedChanges(before, after) ??
+    (exceedsRound(before, after) ? job.task.holdReason : undefined);
   if (holdReason !== undefined) return keepPlan(job, { plan }, holdReason);
   job.channel.log(
     "\nThe approval covers everything that is left, and the counts below are of that part. Continuing...\n\n",
@@ -172,7 +177,9 @@ async function continueApply(
   await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
     job.project.apply(plan, { onEvent, ...applyOptions(job) }),
   );
-  return { kind: "applied" };
+  const requestedLater = job.task.options.round?.remainder?.replace ?? [];
+  const content = contentOf(plan);
+  return { kind: "applied", leftToReplace: content && addressesLeftToReplace(requestedLater, content.plan) };
 }
 
 async function keepPlan(

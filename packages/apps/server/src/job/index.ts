@@ -5,6 +5,7 @@ import { LandformError } from "landform";
 import { standingLines } from "landform/internal";
 import { executeTask } from "./execute-task.js";
 import type { Outcome, StoredStanding } from "./protocol.js";
+import { keepFilesForNextJob } from "./round-files.js";
 import { variableAdvice } from "./variable-advice.js";
 import { WorkerChannel } from "./worker-channel.js";
 
@@ -27,7 +28,9 @@ export async function runJob(directory: string, input: Readable, output: Writabl
     if (error instanceof LandformError) await keepStanding(error, task.secrets, channel);
     if (isDrained(error))
       channel.log("\nNothing has failed. This worker is shutting down, and another one continues the run.\n");
-    return { kind: channel.stopSignal.aborted || isDrained(error) ? "stopped" : "failed" };
+    if (!channel.stopSignal.aborted && !isDrained(error)) return { kind: "failed" };
+    if (task.keepsFiles && error instanceof LandformError) await keepFilesForNextJob(directory, channel);
+    return { kind: "stopped" };
   });
   await channel.request({ kind: "finish", outcome });
 }

@@ -15,7 +15,8 @@ import type { WorkerChannel } from "./worker-channel.js";
 //
 //   home/, tmp/, policies/, identity/   new in each job
 //   work/                               passed from the plan to the apply, with the files that the plan has generated
-//     configuration/, variables/, inputs.json
+//     configuration/                    also passed from an apply to the next round
+//     variables/, inputs.json
 
 /** What the apply must repeat from the plan. */
 interface Inputs {
@@ -59,9 +60,18 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   };
 }
 
-/** Providers are installed again from the lock file. */
 export function packWork(root: string): Promise<Buffer> {
-  return packDirectory(path.join(root, "work"), (name) => /\/\.terraform\/(providers|journal|.*\/\.git)$/.test(name));
+  return packDirectory(path.join(root, "work"), isLeftBehind);
+}
+
+/** The uploaded files as they are now, in the form of an upload. */
+export function packConfiguration(root: string): Promise<Buffer> {
+  return packDirectory(path.join(root, "work", "configuration"), isLeftBehind);
+}
+
+/** Providers are installed again from the lock file. */
+function isLeftBehind(name: string): boolean {
+  return /(^|\/)\.terraform\/(providers|journal|.*\/\.git)$/.test(name);
 }
 
 /** The worker's lease replaces the lock's, and a write waits for as long as the database is away. */

@@ -29,7 +29,7 @@ export interface RunOptions extends PlanningOptions {
   readonly round?: RoundRecord | undefined;
 }
 
-/** The place of a run among the rounds of one apply. A run that needs no other round has none. */
+/** The place of a run among the rounds of one apply. */
 export interface RoundRecord {
   readonly version: 1;
   readonly previousRunId?: string;
@@ -37,6 +37,8 @@ export interface RoundRecord {
   readonly earlierDigests?: readonly string[];
   readonly remainder?: Remainder | undefined;
   readonly nextRunId?: string;
+  /** The run's client cannot follow rounds, so a plan that needs another one fails. */
+  readonly mustBeLast?: boolean;
 }
 
 /** What a plan leaves to the next round. */
@@ -70,6 +72,10 @@ export interface Task {
   readonly action: "plan" | "apply" | "continue" | "recover";
   /** With `continue`: why the rest waits for a person, whatever the approval covers. */
   readonly holdReason?: string | undefined;
+  /** `holdReason` counts only if the rest makes a change that was deferred. A worker of 0.6 ignores this, and always waits. */
+  readonly holdsOnlyDeferred?: boolean;
+  /** Another round follows this apply, and starts from the artifact `files`. */
+  readonly keepsFiles?: boolean;
   /** The run does not hold the workspace's lock, so the state is read-only. */
   readonly isUnlocked: boolean;
   /** The plan may be applied later, so it is kept with the working directory. */
@@ -118,6 +124,7 @@ export const marksName = "marks";
 export const artifactNames = [
   "plan",
   "directory",
+  "files",
   "html",
   "json",
   "redacted-json",
@@ -178,8 +185,15 @@ export type Outcome =
       readonly namesTool?: boolean | undefined;
       readonly remainder?: Remainder | undefined;
     }
+  | {
+      readonly kind: "applied";
+      /** What this job has done. */
+      readonly summary?: PlanSummary | undefined;
+      /** After `continue`, this takes the place of `Remainder.replace`. */
+      readonly leftToReplace?: readonly string[] | undefined;
+    }
   /** `stopped`: at the worker's request, with the state saved. `paused`: after the reply `early`. */
-  | { readonly kind: "applied" | "failed" | "stopped" | "paused" };
+  | { readonly kind: "failed" | "stopped" | "paused" };
 
 export const objectActions = [
   "create",

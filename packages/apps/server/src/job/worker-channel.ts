@@ -31,7 +31,8 @@ export class WorkerChannel {
   request(request: JobRequest, body?: Uint8Array): Promise<Buffer> {
     if (request.kind !== "log") this.#flushLog();
     if (body !== undefined && body.length > limits.stateBytes) {
-      const what = "name" in request ? `The run's ${request.name}` : "The state";
+      const what =
+        "name" in request ? `The run's ${request.name === "files" ? "directory" : request.name}` : "The state";
       return Promise.reject(
         new Error(`${what} is larger than the server's limit of ${formatSize(limits.stateBytes)}.`),
       );

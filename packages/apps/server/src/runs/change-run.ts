@@ -5,7 +5,7 @@ import type { Changes } from "../store/changes.js";
 import { promoteConfiguration } from "../store/configurations.js";
 import { deleteJobOfRun } from "../store/jobs.js";
 import { hintWorkspace } from "../store/repositories.js";
-import { deleteApplyInputs } from "../store/run-artifacts.js";
+import { deleteApplyInputs, deleteRoundFiles } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { appendLog } from "../store/run-logs.js";
@@ -18,6 +18,7 @@ import {
   workspaceOfRunForUpdate,
 } from "../store/workspaces.js";
 import { recordEnd } from "./behind/record.js";
+import { finalSummary } from "./counts.js";
 import { unlocked } from "./locks.js";
 import { notifyOfStatus } from "./notify.js";
 import { currentPhase } from "./status.js";
@@ -61,16 +62,20 @@ export class RunChange {
     // Its job may be in the queue of a pool without workers, and the workspace's next run must not wait for that.
     if (before === "plan_queued" || before === "apply_queued") await this.transaction.wake(workflowId, "jobEnded");
     await this.endClaim();
-    await this.update({ status, endedAt: new Date() });
+    const summary = await finalSummary(this.transaction, this.run, status === "applied");
+    await this.update({ status, summary, endedAt: new Date() });
     await deleteApplyInputs(this.transaction, id);
     if (status === "applied") await promoteConfiguration(this.transaction, this.run.configurationId);
     const matchesState = status === "applied" || (status === "planned_and_finished" && kind === "apply");
     if (this.workspace.lockRunId === id)
       await this.updateWorkspace({ ...unlocked, ...(matchesState && { appliedRunId: id, drift: null }) });
-    // A later round is not in the workspace's line, so the runs in it are waiting for the lock.
-    if (this.run.options.round?.previousRunId !== undefined)
+    const previousRunId = this.run.options.round?.previousRunId;
+    if (previousRunId !== undefined) {
+      await deleteRoundFiles(this.transaction, previousRunId);
+      // A later round is not in the workspace's line, so the runs in it are waiting for the lock.
       for (const other of await unfinishedRuns(this.transaction, this.workspace, ["pending", "confirmed"]))
         await this.transaction.wake(other.workflowId);
+    }
     if (kind === "apply" || kind === "saved") await recordEnd(this.transaction, this.workspace, this.run);
     await this.announce(cause);
   }

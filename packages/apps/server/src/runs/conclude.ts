@@ -1,29 +1,26 @@
 import { unreachable } from "@landform/diagnostics";
 import { restoreReason } from "../database/restore-hold.js";
 import type { Outcome } from "../job/protocol.js";
-import { may } from "../security/access.js";
 import { recordAutomaticApply } from "../store/audit-events.js";
 import { findConfiguration } from "../store/configurations.js";
 import { keepJobArtifacts } from "../store/jobs.js";
-import { isOverdue } from "../store/people.js";
-import { recordEvent } from "../store/run-events.js";
+import { recordEvent, wasInterrupted } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { findRun } from "../store/runs.js";
-import { publishedSetting, publishedUrl } from "../store/settings.js";
-import { findToken } from "../store/tokens.js";
-import { cautionsOf } from "./behind/cautions.js";
+import { publishedUrl } from "../store/settings.js";
+import { hasAutoApply, objectionToAutoApply } from "./auto-apply.js";
 import { recordOutputs } from "./behind/record.js";
 import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
-import { variablesAddedSince } from "./frozen-variables.js";
 import { recoverRun } from "./interrupted-apply.js";
 import { unlocked } from "./locks.js";
 import { endRound } from "./next-round.js";
 import { runPath } from "./notify.js";
 import { changesBeyondPreview, missingChanges, unreviewedChanges } from "./reviewed-changes.js";
+import { roundsRefusal } from "./rounds.js";
 import { isStartedByCommit } from "./status.js";
-import { standsInForTrigger, triggerRuns } from "./trigger-runs.js";
+import { triggerRuns } from "./trigger-runs.js";
 
 export interface JobResult {
   /** Undefined if the process died. */
@@ -32,9 +29,7 @@ export interface JobResult {
   readonly stateId: string | null;
 }
 
-/** Only servers ask the identity provider. A client that follows its run makes one do so within this time. */
-const pollingGraceSeconds = 30;
-
+type Applied = Extract<Outcome, { kind: "applied" }>;
 type Planned = Extract<Outcome, { kind: "planned" }>;
 
 /** Record how a job ended. Without a result the status stays, and the run's workflow starts another job. */
@@ -44,13 +39,7 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   if (outcome !== undefined) await keepArtifacts(change, outcome);
   await change.endClaim();
   if (outcome === undefined) return;
-  if (outcome.kind === "applied" && status === "applying") {
-    await recoverRun(change);
-    const remainder = change.run.options.round?.remainder;
-    if (remainder !== undefined) return endRound(change, remainder);
-    await triggerRuns(change);
-    return change.end("applied");
-  }
+  if (outcome.kind === "applied" && status === "applying") return concludeApply(change, outcome);
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":
@@ -70,12 +59,25 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   }
 }
 
-/** Only a finished plan may replace what a person approves. Any other job can only say what went wrong. */
+async function concludeApply(change: RunChange, { summary: applied, leftToReplace }: Applied): Promise<void> {
+  const { id, summary, options } = change.run;
+  await recoverRun(change);
+  if (summary && applied && !(await wasInterrupted(change.transaction, id)))
+    await change.update({ summary: { ...summary, applied } });
+  const remainder = options.round?.remainder;
+  if (remainder !== undefined) return endRound(change, { ...remainder, replace: leftToReplace ?? remainder.replace });
+  await triggerRuns(change);
+  return change.end("applied");
+}
+
+/** Only a finished plan may replace the plan that a person approves. Any other job can only say what went wrong, or pass on its files. */
 async function keepArtifacts({ transaction, run }: RunChange, { kind }: Outcome): Promise<void> {
   const isCanceled = run.cancellation !== null;
   const isIncomplete = kind === "failed" || (isCanceled && kind !== "applied");
   if (kind === "planned" && !isCanceled) return keepJobArtifacts(transaction, run.id);
   if (run.status === "applying" && isIncomplete) return keepJobArtifacts(transaction, run.id, "standing");
+  if (run.status === "applying" && run.options.round?.remainder !== undefined)
+    return keepJobArtifacts(transaction, run.id, kind === "applied" ? "files" : "directory");
   if (run.status === "planning" && kind === "failed" && !isCanceled)
     return keepJobArtifacts(transaction, run.id, "review");
 }
@@ -95,9 +97,13 @@ async function pause(change: RunChange): Promise<void> {
 async function concludePlan(change: RunChange, outcome: Planned, { stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
   const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, plannedStateId, options } = change.run;
+  if (outcome.remainder && options.round?.mustBeLast && kind !== "speculative")
+    return change.fail(roundsRefusal.summary, roundsRefusal.detail);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
-  if (outcome.namesTool) await change.update({ options: { ...options, isToolOpen: false } });
-  if (outcome.remainder ?? options.round) {
+  // A later round finds the lock file that the first has written.
+  if (outcome.namesTool && options.round?.previousRunId === undefined)
+    await change.update({ options: { ...options, isToolOpen: false } });
+  if (outcome.remainder ?? options.round?.remainder) {
     const round = { version: 1, ...options.round, remainder: outcome.remainder } as const;
     await change.update({ options: { ...change.run.options, round } });
   }
@@ -130,10 +136,8 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
   const holdReason = await unreviewedChanges(change);
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
-  const allowsAutoApply =
-    change.workspace.autoApply || (member !== undefined && standsInForTrigger(member, change.workspace));
-  if (!autoApply || (isStartedByCommit(change.run) && !allowsAutoApply)) return change.moveTo("planned");
-  const objection = await objectionToAutoApply(change);
+  if (!hasAutoApply(change.run, change.workspace, member)) return change.moveTo("planned");
+  const objection = await objectionToAutoApply(change.transaction, change.run, change.workspace);
   if (objection !== undefined) return hold(change, objection);
   const { tag } = (await findConfiguration(change.transaction, change.run.configurationId))?.ingress ?? {};
   if (creatorTokenId === null) await recordAutomaticApply(change.transaction, change.run, change.workspace);
@@ -157,23 +161,6 @@ async function concludeApproved(
     actor: { id: approverTokenId ?? "", name: approvedBy ?? "" },
     comment: "The changes are those that were approved with the group.",
   });
-}
-
-/** A run can wait in line for days, and what allowed its approval in advance may have been withdrawn by then. */
-async function objectionToAutoApply({ transaction, workspace, run }: RunChange): Promise<string | undefined> {
-  if (run.options.mode === "destroy" && !workspace.allowsDestroy)
-    return `${workspace.name} no longer allows destroy plans.`;
-  const added = await variablesAddedSince(transaction, run.id, workspace);
-  if (added.length > 0)
-    return `It was planned without ${added.join(", ")}, which ${workspace.name} got after the run was created.`;
-  if (run.creatorTokenId === null) return (await cautionsOf(transaction, [workspace])).get(workspace.id);
-  const token = await findToken(transaction, run.creatorTokenId);
-  if (token === undefined || !may(token, "apply", { workspace }))
-    return `${run.createdBy} approved it in advance, with a token that has since ended or lost the right to apply.`;
-  if (token.personId === null) return undefined;
-  const recheckSeconds = Number(await publishedSetting(transaction, "recheck-seconds"));
-  if (!(await isOverdue(transaction, token.personId, recheckSeconds + pollingGraceSeconds))) return undefined;
-  return `${run.createdBy} approved it in advance, and the identity provider has not confirmed their groups lately.`;
 }
 
 /** A client that has approved the run is following the apply's log, so the reason goes there. */

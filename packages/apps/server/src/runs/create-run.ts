@@ -81,7 +81,7 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   if (kind === "apply" && workspace.behind !== null) await compareWorkspaces(transaction, [workspace.id]);
   await change.announce({ actor: token });
   // Runs that need the lock wait in line. The others each get a partition of their own. A later round is handed the lock.
-  const waitsInLine = kind === "apply" && options.round === undefined;
+  const waitsInLine = kind === "apply" && options.round?.previousRunId === undefined;
   await transaction.enqueue(
     "run",
     { workflowID: run.id, queuePartitionKey: waitsInLine ? workspace.id : run.id },

@@ -1,11 +1,15 @@
 import { RequestError } from "../errors.js";
 import type { Remainder } from "../job/protocol.js";
+import { deleteRoundFiles, hasRoundFiles } from "../store/run-artifacts.js";
 import { memberOfRun, updateMember } from "../store/run-groups.js";
 import { assignRuns, type Run } from "../store/runs.js";
 import { findToken } from "../store/tokens.js";
 import type { RunChange } from "./change-run.js";
 import { createRun } from "./create-run.js";
 import { repetitionOf } from "./repeat-run.js";
+
+const missingFilesWarning =
+  "\nWarning: The next round starts from the upload\n\nThis worker is too old to pass on the files that the apply has written. Upgrade it.\n";
 
 /**
  * End an applied run that has deferred changes, and start its next round. That run takes over the workspace's lock,
@@ -15,6 +19,10 @@ export async function endRound(change: RunChange, remainder: Remainder): Promise
   // As on the command line, a saved plan is one round.
   const continues = change.run.kind === "apply" && change.run.cancellation === null;
   const next = continues ? await startNextRound(change, remainder) : undefined;
+  if (next === undefined) {
+    await change.log("\nWork remains. Plan and apply again to continue.\n");
+    await deleteRoundFiles(change.transaction, change.run.id);
+  }
   await change.end("applied");
   if (next !== undefined) await change.updateWorkspace({ lockHolder: next.id, lockRunId: next.id });
 }
@@ -31,7 +39,7 @@ async function startNextRound(change: RunChange, { digest, replace }: Remainder)
       ...same,
       source: run.source,
       autoApply: run.autoApply,
-      message: `${run.message.replace(/ ?\(round \d+\)$/, "")} (round ${earlierDigests.length + 1})`.trimStart(),
+      message: `${same.message} (round ${earlierDigests.length + 1})`.trimStart(),
       options: { ...same.options, replace, round: { version: 1, previousRunId: run.id, earlierDigests } },
     });
     await change.update({
@@ -39,6 +47,7 @@ async function startNextRound(change: RunChange, { digest, replace }: Remainder)
     });
     await replaceInGroup(change, next);
     await change.log(`\nStarted ${next.id} for the next round.\n`);
+    if (!(await hasRoundFiles(transaction, run.id))) await change.log(missingFilesWarning);
     return next;
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;

@@ -8,6 +8,7 @@ import { publishedUrl } from "../store/settings.js";
 import { listWebhooks, type Webhook } from "../store/webhooks.js";
 import type { Workspace } from "../store/workspaces.js";
 import { chatMessage } from "./chat-message.js";
+import { countsOf } from "./counts.js";
 import { mailMessage, noMailServer } from "./mail-message.js";
 import { isHeldBack } from "./status.js";
 
@@ -72,7 +73,7 @@ export async function notify(
       workspace_name: workspace.name,
       organization_name: workspace.organization,
       notifications: [
-        { trigger, run_status: run.status, run_updated_at: new Date(), summary: run.summary, ...details },
+        { trigger, run_status: run.status, run_updated_at: new Date(), summary: countsOf(run), ...details },
       ],
     };
     const heading = `${workspace.organization}/${workspace.name}: ${details.message}`;

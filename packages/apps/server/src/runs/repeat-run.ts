@@ -6,6 +6,7 @@ import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
 import { createRun, currentInputs, ordinaryPlan, type RunRequest } from "./create-run.js";
 import { startWithDependents } from "./group/start-with-dependents.js";
+import { messageWithoutRound } from "./rounds.js";
 
 export function isRetryable({ kind, status }: Run): boolean {
   return kind !== "drift" && ["errored", "canceled", "discarded"].includes(status);
@@ -24,7 +25,8 @@ export async function retryRun(
   const repetition = await repetitionOf(transaction, run, token);
   const hasNewerCommit = newest !== undefined && newest.ingress?.commit !== repetition.configuration.ingress?.commit;
   const isOfCommit = run.creatorTokenId === null;
-  const message = hasNewerCommit && isOfCommit ? `${run.message} (retried with the newest commit)` : run.message;
+  const message =
+    hasNewerCommit && isOfCommit ? `${repetition.message} (retried with the newest commit)` : repetition.message;
   const request = { ...repetition, configuration: newest ?? repetition.configuration, message, token };
   const isInGroup = run.kind === "apply" && run.groupId !== null;
   return isInGroup ? startWithDependents(transaction, request) : createRun(transaction, request);
@@ -65,7 +67,7 @@ export async function repetitionOf(transaction: Transaction, run: Run, token: To
   if (configuration === undefined) throw new RequestError(409, `The configuration of ${run.id} has been deleted.`);
   return {
     kind: run.kind,
-    message: run.message,
+    message: messageWithoutRound(run),
     source: "tfe-api",
     autoApply: false,
     configuration,

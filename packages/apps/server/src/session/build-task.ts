@@ -5,6 +5,7 @@ import { type CliArguments, readCliArguments } from "../environment/cli-argument
 import { runVariables, variableProblem } from "../environment/special-variables.js";
 import { secretsIn } from "../environment/variable-secrets.js";
 import type { RunOptions, Task, TaskVariable } from "../job/protocol.js";
+import { hasAutoApply, objectionToAutoApply } from "../runs/auto-apply.js";
 import type { Claim } from "../runs/claim.js";
 import { variablesOfRun } from "../runs/frozen-variables.js";
 import { recordFetch } from "../store/audit-events.js";
@@ -58,7 +59,8 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
   const isCompared = Boolean(ingress) || (await memberOfRun(store, run.id)) !== undefined;
   return {
     action,
-    holdReason: run.holdReason ?? undefined,
+    ...(await holdOf(store, claim)),
+    keepsFiles: run.kind === "apply" && run.options.round?.remainder !== undefined,
     isUnlocked: workspace.lockRunId !== run.id,
     keepsPlan: run.kind === "apply" || run.kind === "saved",
     keepsReview: isCompared && run.kind !== "drift",
@@ -89,6 +91,23 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
     gitRelay: forgeUrl === undefined ? undefined : { forgeUrl, url: `${origin}/git/`, token },
     credentials: { [host]: { token } },
   };
+}
+
+/** The plan after an interruption may include deferred changes. Only an approval in advance covers those. */
+async function holdOf(
+  store: Store,
+  { action, run, workspace }: Claim,
+): Promise<Pick<Task, "holdReason" | "holdsOnlyDeferred">> {
+  if (run.holdReason !== null) return { holdReason: run.holdReason };
+  if (action !== "continue" || run.options.round?.remainder === undefined) return {};
+  const coversAllRounds =
+    hasAutoApply(run, workspace, await memberOfRun(store, run.id)) &&
+    !workspace.isRestored &&
+    (await objectionToAutoApply(store, run, workspace)) === undefined;
+  if (coversAllRounds) return {};
+  const holdReason =
+    "The apply was interrupted, and its approval does not cover the changes that were deferred. Review the new plan and its warnings.";
+  return { holdReason, holdsOnlyDeferred: true };
 }
 
 /** A drift check must refresh, and a requested replacement is no drift. */

@@ -110,7 +110,7 @@ export class JobSession implements Session {
           appendToLog(transaction, run, body.toString("utf8", 0, limits.logBytes)),
         );
       case "readConfiguration":
-        return this.#read((store, run) => readArchive(store, run.configurationId));
+        return this.#read(readStartingFiles);
       case "readState":
         return this.#readState(id);
       case "writeState":
@@ -249,6 +249,13 @@ export class JobSession implements Session {
       return work(change);
     });
   }
+}
+
+/** A later round starts from the files that the previous one has left. */
+async function readStartingFiles(store: Store, { id, configurationId }: RunOfJob): Promise<Buffer | undefined> {
+  const previousId = (await findRun(store, id))?.options.round?.previousRunId;
+  const left = previousId === undefined ? undefined : await readArtifact(store, previousId, "files");
+  return left ?? readArchive(store, configurationId);
 }
 
 function withLock<T>(work: Work<T>): Work<T> {

@@ -45,13 +45,16 @@ export interface JobReport {
 }
 
 const count = z.int32().nonnegative();
+const summary = z.object({ add: count, change: count, destroy: count, import: count, forget: count });
+const addresses = z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(10_000);
 
 const outcome = z.union([
-  z.object({ kind: z.enum(["applied", "failed", "stopped", "paused"]) }),
+  z.object({ kind: z.literal("applied"), summary: summary.optional(), leftToReplace: addresses.optional() }),
+  z.object({ kind: z.enum(["failed", "stopped", "paused"]) }),
   z.object({
     kind: z.literal("planned"),
     hasChanges: z.boolean(),
-    summary: z.object({ add: count, change: count, destroy: count, import: count, forget: count }),
+    summary,
     changedAddresses: z.array(z.string().max(10_000)).max(100),
     changedOutputs: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(mostChangedOutputs),
     failedChecks: z.array(z.string().max(10_000)).max(100),
@@ -60,7 +63,7 @@ const outcome = z.union([
     remainder: z
       .object({
         digest: z.string().regex(/^[\da-f]{64}$/),
-        replace: z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(10_000),
+        replace: addresses,
       })
       .optional(),
   }),

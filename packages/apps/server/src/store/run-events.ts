@@ -45,3 +45,8 @@ export function listEvents(store: Store, ...runIds: readonly string[]): Promise<
     .orderBy("id")
     .execute();
 }
+
+/** Whether a job of the run has been continued by another. */
+export async function wasInterrupted(store: Store, runId: string): Promise<boolean> {
+  return (await listEvents(store, runId)).some(({ action }) => action === "interrupted");
+}

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { sql } from "kysely";
+import { type Expression, sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
 import { anyOf, now } from "../database/expressions.js";
 import type { ObjectProgress, ObjectState } from "../job/protocol.js";
@@ -13,13 +13,21 @@ export type ProgressCounts = Readonly<Record<ObjectState, number>>;
 /** PostgreSQL takes at most 65,535 parameters in one statement. */
 const rowsPerStatement = 5000;
 
+/** An earlier attempt has destroyed the old object, so the present one only creates the new object. */
+const completesReplacement = sql`run_progress.action = 'delete-then-create' AND excluded.action = 'create'`;
+
 /** Record what an apply is about to change. What an earlier attempt had planned, and this one has not, is done. */
 export async function startProgress(
   transaction: Transaction,
   runId: string,
   objects: readonly ObjectProgress[],
 ): Promise<void> {
-  await transaction.query.updateTable("runProgress").set({ state: "done" }).where("runId", "=", runId).execute();
+  const doneSteps = sql<number>`done_steps + (state = 'running')::integer`;
+  await transaction.query
+    .updateTable("runProgress")
+    .set({ state: "done", doneSteps })
+    .where("runId", "=", runId)
+    .execute();
   await updateProgress(transaction, runId, objects);
 }
 
@@ -36,9 +44,9 @@ export async function updateProgress(store: Store, runId: string, objects: reado
       .values(rows.slice(start, start + rowsPerStatement))
       .onConflict((conflict) =>
         conflict.columns(["runId", "digest"]).doUpdateSet((eb) => ({
-          action: eb.ref("excluded.action"),
+          action: sql`CASE WHEN ${completesReplacement} THEN run_progress.action ELSE excluded.action END`,
           state: eb.ref("excluded.state"),
-          doneSteps: eb.ref("excluded.doneSteps"),
+          doneSteps: sql`excluded.done_steps + (${completesReplacement})::integer`,
           elapsedMs: eb.ref("excluded.elapsedMs"),
           changedAt: now,
         })),
@@ -74,4 +82,33 @@ export async function countProgress(
   for (const { runId, state, count } of groups)
     counts.set(runId, { waiting: 0, running: 0, done: 0, failed: 0, ...counts.get(runId), [state]: count });
   return counts;
+}
+
+const isCreated = sql<boolean>`(action = 'create' AND state = 'done'
+  OR action = 'create-then-delete' AND done_steps >= 1 OR action = 'delete-then-create' AND done_steps >= 2)`;
+const isDestroyed = sql<boolean>`(action = 'delete' AND state = 'done'
+  OR action = 'delete-then-create' AND done_steps >= 1 OR action = 'create-then-delete' AND done_steps >= 2)`;
+/** An update that turns out to change nothing is done without a step. */
+const isUpdated = sql<boolean>`(action = 'update' AND done_steps >= 1)`;
+
+/** How many objects all attempts of an apply have created, updated and destroyed. */
+export function countFinishedSteps(store: Store, runId: string): Promise<Record<"add" | "change" | "destroy", number>> {
+  const count = (condition: Expression<boolean>) => sql<number>`count(*) FILTER (WHERE ${condition})`;
+  return store.query
+    .selectFrom("runProgress")
+    .select([count(isCreated).as("add"), count(isUpdated).as("change"), count(isDestroyed).as("destroy")])
+    .where("runId", "=", runId)
+    .executeTakeFirstOrThrow();
+}
+
+/** The addresses of the objects that an apply has destroyed or replaced. */
+export async function destroyedAddresses(store: Store, runId: string): Promise<readonly string[]> {
+  const rows = await store.query
+    .selectFrom("runProgress")
+    .select("address")
+    .where("runId", "=", runId)
+    .where(isDestroyed)
+    .orderBy("address")
+    .execute();
+  return rows.map(({ address }) => address);
 }

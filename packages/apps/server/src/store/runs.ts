@@ -1,9 +1,8 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
-import type { PlanSummary } from "landform";
 import { z } from "zod";
 import type { Store, Transaction } from "../database/database.js";
 import { anyOf, contains } from "../database/expressions.js";
-import type { Cancellation, RunKind, RunSource, RunStatus, Schema } from "../database/schema.js";
+import type { Cancellation, RunKind, RunSource, RunStatus, RunSummary, Schema } from "../database/schema.js";
 import type { RunOptions } from "../job/protocol.js";
 import type { Holder } from "../security/access.js";
 import type { Changes } from "./changes.js";
@@ -40,7 +39,7 @@ export interface Run {
   readonly holdReason: string | null;
   readonly hasChanges: boolean;
   /** Null until there is a plan. */
-  readonly summary: PlanSummary | null;
+  readonly summary: RunSummary | null;
   /** The outputs that the plan changes. A drift check, and a plan of an upload that is in no group, record none. */
   readonly changedOutputs: readonly string[];
   /** The state version that the plan was made from. */

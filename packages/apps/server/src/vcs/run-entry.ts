@@ -7,9 +7,11 @@ import {
   textWithoutInstanceKeys,
   withoutInstanceKeys,
 } from "@landform/ci";
+import { abridge } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
 import { readArtifact } from "../store/run-artifacts.js";
-import { listEvents } from "../store/run-events.js";
+import { listEvents, wasInterrupted } from "../store/run-events.js";
+import { destroyedAddresses } from "../store/run-progress.js";
 import { readStanding } from "../store/run-standing.js";
 import type { Run } from "../store/runs.js";
 
@@ -22,11 +24,12 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   const review = await readReview(store, id);
   const plan = review?.plan && (await decodeStoredPlan(review.plan));
   const diagnostics = review?.plan ? review.findings : withoutInstanceKeys(review?.findings ?? []);
+  const earlier = await interruptionNotes(store, run, plan);
   const entry = (outcome: ReportOutcome, ...notes: readonly string[]): RunEntry => ({
     outcome,
     plan,
     diagnostics,
-    notes: [...notes, ...(review?.plan?.notes ?? [])],
+    notes: [...notes, ...earlier, ...(review?.plan?.notes ?? [])],
   });
   const hasStopped = run.hasStartedApply && (status === "canceled" || status === "errored");
   const standing = hasStopped ? (await readStanding(store, id)).map((line) => textWithoutInstanceKeys(line)) : [];
@@ -44,8 +47,28 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   }
   if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");
   if (status === "planned") return entry("pending", "This run waits for a person.", ...holdNotes(holdReason));
-  if (kind !== "speculative") return entry("applied");
+  const { remainder, nextRunId } = run.options.round ?? {};
+  if (status === "applied" && remainder !== undefined && nextRunId === undefined)
+    return {
+      ...entry("skipped", "This round is applied, but the next was not started."),
+      applied: run.summary?.applied,
+    };
+  if (kind !== "speculative") return { ...entry("applied"), applied: run.summary?.applied };
   return entry(plan.document.deferred_changes?.length ? "waiting" : "planned");
+}
+
+/** The plan of what an interrupted apply has left replaces the first plan, and lacks what was destroyed until then. */
+async function interruptionNotes(store: Store, run: Run, plan: RunEntry["plan"]): Promise<readonly string[]> {
+  if (!run.hasStartedApply || !(await wasInterrupted(store, run.id))) return [];
+  const deletions = plan?.document.resource_changes?.filter(({ change }) =>
+    change.actions.some((action) => action === "delete"),
+  );
+  const shown = new Set(deletions?.map(({ address }) => address));
+  const missing = (await destroyedAddresses(store, run.id)).filter((address) => !shown.has(address));
+  const blocks = [...new Set(missing.map((address) => textWithoutInstanceKeys(address)))];
+  return blocks.length === 0
+    ? []
+    : [`The interrupted apply has destroyed or replaced ${abridge(blocks, 20).join(", ")}.`];
 }
 
 function failureNote({ hasStartedApply }: Run, hasPlan: boolean): string {

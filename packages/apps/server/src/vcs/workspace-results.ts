@@ -1,6 +1,8 @@
 import { commentBytesAvailable, type RenderedReport, type Report, type ReportEntry, renderReport } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
+import type { Store } from "../database/database.js";
 import { runPath } from "../runs/notify.js";
+import { earlierRounds } from "../runs/rounds.js";
 import { waitOfRun } from "../runs/waits.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -58,7 +60,7 @@ export async function reportOf(
     const url = shown && serverUrl + runPath(workspace, shown.id);
     const omitted = isHeldBack ? "held back" : "skipped";
     if (refusal !== undefined) entries.push({ name, url, outcome: omitted, notes: [refusal], diagnostics: [] });
-    else if (run !== undefined) entries.push({ name, url, ...(await runEntry(database, run)) });
+    else if (run !== undefined) entries.push(await entryWithRounds(database, workspace, run, serverUrl));
     else if (preview !== undefined)
       entries.push({ name, url, ...(await runEntry(database, preview)), outcome: "pending" });
     else entries.push({ name, outcome: "pending", diagnostics: [] });
@@ -75,6 +77,16 @@ export async function reportOf(
   const { waitsFor } = results.find((result) => result.waitsFor !== undefined) ?? {};
   if (waitsFor === undefined) return report;
   return { ...report, verdict: { state: "pending", title: `Waiting for ${waitsFor}` } };
+}
+
+async function entryWithRounds(store: Store, workspace: Workspace, run: Run, serverUrl: string): Promise<ReportEntry> {
+  const entryOf = async (round: Run): Promise<ReportEntry> => ({
+    name: workspace.name,
+    url: serverUrl + runPath(workspace, round.id),
+    ...(await runEntry(store, round)),
+  });
+  const earlier = await earlierRounds(store, run);
+  return { ...(await entryOf(run)), earlierRounds: await Promise.all(earlier.map(entryOf)) };
 }
 
 function waitParagraphs(results: readonly WorkspaceResult[]): readonly string[] {

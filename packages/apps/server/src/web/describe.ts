@@ -1,6 +1,7 @@
 import { html } from "hono/html";
 import type { PlanSummary } from "landform";
 import type { Ingress, RunStatus, Tags } from "../database/schema.js";
+import { messageWithoutRound } from "../runs/rounds.js";
 import { isHeldBack } from "../runs/status.js";
 import type { Wait } from "../runs/waits.js";
 import type { Run } from "../store/runs.js";
@@ -30,10 +31,12 @@ export function statusBadge(run: Run): Html {
   if (status === "planned_and_finished" && !hasChanges) return badge("good", "No changes");
   if (status === "planned" && holdReason !== null) return badge("bad", "Needs a person");
   if (endedAt === null && cancellation !== null) return badge("busy", "Canceling");
+  if (status === "applied" && run.options.round?.remainder) return badge("neutral", "Round applied");
   return badge(...statuses[status]);
 }
 
-export function runTitle({ message, kind, options }: Run): string {
+export function runTitle(run: Run): string {
+  const { message, kind, options } = run;
   const what = { normal: "", destroy: "destroy ", "refresh-only": "refresh " }[options.mode];
   const title = {
     apply: what || "apply",
@@ -42,27 +45,29 @@ export function runTitle({ message, kind, options }: Run): string {
     drift: "drift check",
   }[kind];
   const label = title.trim().replace(/^./, (first) => first.toUpperCase());
-  return message && options.mode === "destroy" ? `${label}: ${message}` : message || label;
+  if (messageWithoutRound(run) === "") return `${label} ${message}`.trimEnd();
+  return options.mode === "destroy" ? `${label}: ${message}` : message;
 }
 
 export function changeCounts({ summary, hasChanges }: Run, length?: "short"): Html | string {
-  return summary === null || !hasChanges ? "" : summaryCounts(summary, length);
+  if (summary === null || !hasChanges) return "";
+  return summaryCounts(summary.applied ?? summary, length ?? (summary.applied ? "done" : "planned"));
 }
 
-export function summaryCounts(summary: PlanSummary, length?: "short"): Html {
+export function summaryCounts(summary: PlanSummary, form: "planned" | "done" | "short"): Html {
   const counts = [
-    ["busy", summary.import, "import", "←"],
-    ["good", summary.add, "add", "+"],
-    ["attention", summary.change, "change", "~"],
-    ["bad", summary.destroy, "destroy", "−"],
-    ["bad", summary.forget, "forget", "→"],
+    ["busy", summary.import, "to import", "imported", "←"],
+    ["good", summary.add, "to add", "added", "+"],
+    ["attention", summary.change, "to change", "changed", "~"],
+    ["bad", summary.destroy, "to destroy", "destroyed", "−"],
+    ["bad", summary.forget, "to forget", "forgotten", "→"],
   ] as const;
   const shown = counts
     .filter(([, amount]) => amount > 0)
-    .map(
-      ([tone, amount, verb, sign]) =>
-        html`<span class="${tone}">${length ? `${sign}${amount}` : `${amount} to ${verb}`}</span> `,
-    );
+    .map(([tone, amount, planned, done, sign]) => {
+      const texts = { planned: `${amount} ${planned}`, done: `${amount} ${done}`, short: `${sign}${amount}` };
+      return html`<span class="${tone}">${texts[form]}</span> `;
+    });
   return html`<span class="counts">${shown.length > 0 ? shown : html`<span class="muted">No object changes</span>`}</span>`;
 }
 

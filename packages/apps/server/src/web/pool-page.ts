@@ -32,7 +32,7 @@ export const poolPage: Route = route("GET /app/:organization/@pools/:pool", "rea
   const users = await selectWorkspaces(database).where("poolId", "=", pool.id).orderBy("name").execute();
   const visible = users.filter((workspace) => may(token, "read", { workspace }));
   const body = html`${tabHeading(pool.name, `Jobs: ${running} running, ${waiting} waiting for a worker.`)}
-    <div class="row"><span>Open to: <b>${describeScope(pool)}</b></span>${limit}</div>
+    <div class="row"><span>Open to: <b>${await describeScope(request, pool)}</b></span>${limit}</div>
     <h2>Workers</h2>${await workerTable(request)}
     <h2>Queue</h2>${await queueTable(request, visible)}
     <h2>Used by</h2>${userTable(pool, visible, users.length)}

@@ -14,14 +14,14 @@ import type { WorkspacePageRequest } from "./workspace-frame.js";
 const poolsPage: Route = route("GET /app/:organization/@pools", "read", organizationMember, async (request) => {
   const { database, organization, token } = request;
   const mayManage = may(token, "manage-pools", { organization });
-  const rows = (await listPools(database, organization)).map((pool) => [
+  const rows = (await listPools(database, organization)).map(async (pool) => [
     html`<a class="name" href="${tabPath(organization, "Pools")}/${pool.id}">${pool.name}</a>`,
     badge(pool.workerCount > 0 ? "good" : "attention", `${pool.workerCount} running`),
-    describeScope(pool),
+    await describeScope(request, pool),
     mayManage && deleteButton(request, `/agent-pools/${pool.id}`, pool.name),
   ]);
   const empty = "There are no pools. A pool keeps a workspace's runs on the workers that reach its network.";
-  const body = html`${table(["Name", "Workers", "Open to", ""], rows, empty)}${mayManage && (await newPoolForm(request))}
+  const body = html`${table(["Name", "Workers", "Open to", ""], await Promise.all(rows), empty)}${mayManage && (await newPoolForm(request))}
     ${await sharedWorkersSection(request, mayManage)}`;
   return sendOrganizationTab(request, "Pools", body);
 });
@@ -60,6 +60,6 @@ async function sharedWorkersSection(request: OrganizationPageRequest, mayManage:
   const endpoint = `PATCH /organizations/${organization}/shared-workers` as const;
   return html`<h2>Workers without a pool</h2>
     <p class="muted">They run beside the database, and execute the runs of the workspaces that choose no pool.</p>
-    <div class="row"><span>Open to: <b>${describeScope(scope)}</b></span>
+    <div class="row"><span>Open to: <b>${await describeScope(request, scope)}</b></span>
       ${mayManage && apiForm(request, endpoint, form, await scopeFields(request, scope))}</div>`;
 }

@@ -28,6 +28,7 @@ import { interruptionNotice } from "./interruption-notice.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
+import { roundList } from "./round-list.js";
 import { runFacts } from "./run-facts.js";
 import { fixDriftButton, type WorkspacePageRequest } from "./workspace-frame.js";
 
@@ -86,7 +87,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
         <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
-    ${await commitLine(request)}${await groupNotice(request)}
+    ${await commitLine(request)}${await groupNotice(request)}${await roundList(database, workspace, run)}
     ${isConfirmable(run) && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${isToApply && goingBack !== undefined && notice("attention", goingBack)}
     ${isToApply && goingBack === undefined && (await cautionNotice(request))}${isHeldBack(run) && notice("neutral", holdReason ?? "")}

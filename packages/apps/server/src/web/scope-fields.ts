@@ -1,3 +1,4 @@
+import { abridge } from "@landform/diagnostics";
 import { html } from "hono/html";
 import { may } from "../security/access.js";
 import type { WorkerScope } from "../store/pools.js";
@@ -15,16 +16,28 @@ export async function scopeFields(request: OrganizationPageRequest, scope: Worke
     ${await workspacesField(request, "Excluded workspaces", "excluded-workspaces", scope.excludedWorkspaces)}`;
 }
 
-export function describeScope({
-  allowsAll,
-  allowedWorkspaces,
-  allowedProjects,
-  excludedWorkspaces,
-}: WorkerScope): string {
-  const allowed = allowsAll
-    ? "All workspaces"
-    : `Workspaces: ${allowedWorkspaces.length}, projects: ${allowedProjects.length}`;
-  return excludedWorkspaces.length === 0 ? allowed : `${allowed}, excluded: ${excludedWorkspaces.length}`;
+/** Name the projects and workspaces of a scope. Those that the visitor may not see are only counted. */
+export async function describeScope(
+  { database, organization, token }: OrganizationPageRequest,
+  scope: WorkerScope,
+): Promise<string> {
+  const workspaceNames = async (ids: readonly string[]) =>
+    (await findWorkspaces(database, ids)).map((workspace) => may(token, "see", { workspace }) && workspace.name);
+  const projectNames = (await listProjects(database, organization))
+    .filter(({ id }) => scope.allowedProjects.includes(id))
+    .map((project) => may(token, "read-project", { project }) && project.name);
+  const allowed = scope.allowsAll
+    ? ["All workspaces"]
+    : [...nameList("Projects", projectNames), ...nameList("Workspaces", await workspaceNames(scope.allowedWorkspaces))];
+  if (allowed.length === 0) return "No workspace";
+  return [...allowed, ...nameList("Excluded", await workspaceNames(scope.excludedWorkspaces))].join(" · ");
+}
+
+/** `false` stands for a hidden name. */
+function nameList(label: string, names: readonly (string | false)[]): readonly string[] {
+  const visible = names.filter((name) => name !== false).sort();
+  const others = names.length > visible.length ? [`${names.length - visible.length} hidden`] : [];
+  return names.length === 0 ? [] : [`${label}: ${[...abridge(visible, 10), ...others].join(", ")}`];
 }
 
 /** A project that the visitor may not see stays as it is. */

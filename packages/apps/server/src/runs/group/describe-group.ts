@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
+import type { PlanSummary } from "landform";
 import type { Store } from "../../database/database.js";
 import type { MemberOutcome } from "../../database/schema.js";
 import { type Holder, may } from "../../security/access.js";
 import { findGroup, type RunGroup, unstartedMembers } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
 import type { Workspace } from "../../store/workspaces.js";
+import { countsWithEarlierRounds } from "../counts.js";
 import { groupPath, runPath } from "../notify.js";
 import { type Wait, waitOfRun } from "../waits.js";
 import { type LoadedGroup, loadGroup } from "./load-group.js";
@@ -36,6 +38,8 @@ export interface MemberView {
   readonly preview: Run | undefined;
   /** Either `run` or `preview`: the one whose status and changes the page shows. */
   readonly shown: Run | undefined;
+  /** The counts of `shown` and its earlier rounds. */
+  readonly counts: PlanSummary | null;
   /** Who has approved the preview. */
   readonly approvedBy: string | undefined;
   /** The workspace IDs of this member's dependencies within the group. */
@@ -59,10 +63,11 @@ export async function describeGroup(store: Store, id: string, holder: Holder): P
   const loaded = await loadGroup(store, group);
   const visible = new Map([...loaded.workspaces].filter(([, workspace]) => may(holder, "read", { workspace })));
   const waits = group.endedAt === null ? await waitReasonsByWorkspace(store, loaded, visible) : undefined;
-  const members = loaded.members.flatMap((each) => {
-    const view = memberViewOf(each, loaded, visible);
-    return view ? { ...view, wait: waits?.get(each.member.workspaceId) } : [];
-  });
+  const members: MemberView[] = [];
+  for (const view of loaded.members.flatMap((each) => memberViewOf(each, loaded, visible) ?? [])) {
+    const counts = view.shown ? await countsWithEarlierRounds(store, view.shown) : null;
+    members.push({ ...view, counts, wait: waits?.get(view.workspace.id) });
+  }
   if (members.length === 0) return undefined;
   const hiddenCount = loaded.members.length - members.length;
   const ifVisible = (text: "message" | "createdBy"): string =>
@@ -81,7 +86,7 @@ function memberViewOf(
   progress: Progress,
   { group }: LoadedGroup,
   visible: ReadonlyMap<string, Workspace>,
-): Omit<MemberView, "wait"> | undefined {
+): Omit<MemberView, "wait" | "counts"> | undefined {
   const { member, run, currentPreview: preview, dependencies } = progress;
   const workspace = visible.get(member.workspaceId);
   if (workspace === undefined) return undefined;

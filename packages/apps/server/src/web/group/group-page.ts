@@ -3,6 +3,7 @@ import { restoreReason } from "../../database/restore-hold.js";
 import type { RunStatus } from "../../database/schema.js";
 import { inGroup } from "../../http/finders.js";
 import { type AuthenticatedRequest, type Route, route } from "../../http/route.js";
+import { sumCounts } from "../../runs/counts.js";
 import type { GroupView, MemberView } from "../../runs/group/describe-group.js";
 import { runPath } from "../../runs/notify.js";
 import { findConfiguration } from "../../store/configurations.js";
@@ -69,19 +70,10 @@ export function groupBadge({ status, members }: GroupView): Html {
 }
 
 export function totalCounts(members: readonly MemberView[]): Html | false {
-  const summaries = members.flatMap(({ shown }) => (shown?.hasChanges && shown.summary) || []);
-  const sum = (name: keyof (typeof summaries)[number]): number =>
-    summaries.reduce((total, each) => total + each[name], 0);
-  return (
-    summaries.length > 0 &&
-    summaryCounts({
-      import: sum("import"),
-      add: sum("add"),
-      change: sum("change"),
-      destroy: sum("destroy"),
-      forget: sum("forget"),
-    })
-  );
+  const changing = members.filter(({ shown }) => shown?.hasChanges || shown?.options.round?.previousRunId);
+  const total = sumCounts(changing.flatMap(({ counts }) => counts ?? []));
+  const isDone = changing.every(({ shown }) => shown?.summary?.applied !== undefined);
+  return changing.length > 0 && summaryCounts(total, isDone ? "done" : "planned");
 }
 
 /** The group's commit. Its details come from a run that the visitor may read. */
@@ -106,13 +98,13 @@ function decisionForm({ http, view: { group, status, version, mayApprove } }: Gr
 }
 
 function rowOf(member: MemberView, view: GroupView, progress: ReadonlyMap<string, ProgressCounts>): readonly unknown[] {
-  const { workspace, run, shown, wait } = member;
+  const { workspace, run, wait } = member;
   const counts = run && run.status !== "applied" ? progress.get(run.id) : undefined;
   const reason = reasonOf(member);
   return [
     html`<a class="name" href="${memberPath(member)}">${workspace.name}</a>`,
     memberBadge(member, view),
-    html`${shown && changeCounts(shown)}${counts && progressBar(counts)}`,
+    html`${totalCounts([member])}${counts && progressBar(counts)}`,
     html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${reason}</div>`}${wait && html`<div class="help">${waitText(wait)}</div>`}`,
   ];
 }

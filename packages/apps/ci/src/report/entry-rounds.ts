@@ -1,0 +1,13 @@
+import type { ReportEntry } from "./report.js";
+
+/** One entry for each round of `entry`. Only the last lists deferred changes, because later rounds have those of the others. */
+export function entriesOfRounds(entry: ReportEntry): readonly ReportEntry[] {
+  const { name, earlierRounds = [] } = entry;
+  if (earlierRounds.length === 0) return [entry];
+  const rounds = [...earlierRounds.map(withoutDeferredChanges), entry];
+  return rounds.map((round, index) => ({ ...round, name: `${name} (round ${index + 1})` }));
+}
+
+function withoutDeferredChanges({ plan, ...entry }: ReportEntry): ReportEntry {
+  return { ...entry, plan: plan && { ...plan, document: { ...plan.document, deferred_changes: [] } } };
+}

@@ -1,0 +1,36 @@
+import type { PlanSummary } from "landform";
+import type { Store } from "../database/database.js";
+import { countFinishedSteps } from "../store/run-progress.js";
+import type { Run } from "../store/runs.js";
+import { earlierRounds } from "./rounds.js";
+
+/** What the run's apply has done once that has ended, and until then what the run plans. */
+export function countsOf({ summary }: Run): PlanSummary | null {
+  return summary?.applied ?? summary;
+}
+
+/** The counts of a run together with those of its earlier rounds. Null while none of them has a plan. */
+export async function countsWithEarlierRounds(store: Store, run: Run): Promise<PlanSummary | null> {
+  const all = [...(await earlierRounds(store, run)), run].flatMap((round) => countsOf(round) ?? []);
+  return all.length === 0 ? null : sumCounts(all);
+}
+
+export function sumCounts(summaries: readonly PlanSummary[]): PlanSummary {
+  const sum = (name: keyof PlanSummary): number => summaries.reduce((total, each) => total + each[name], 0);
+  return {
+    add: sum("add"),
+    change: sum("change"),
+    destroy: sum("destroy"),
+    import: sum("import"),
+    forget: sum("forget"),
+  };
+}
+
+/** The summary of a run that is ending. If no job has counted the whole apply, the progress of its objects is counted. */
+export async function finalSummary(store: Store, run: Run, hasSucceeded: boolean): Promise<Run["summary"]> {
+  const { id, summary, hasStartedApply } = run;
+  if (summary === null || !hasStartedApply || summary.applied !== undefined) return summary;
+  // Imports and forgotten objects have no progress.
+  const stateEdits = hasSucceeded ? summary : { import: 0, forget: 0 };
+  return { ...summary, applied: { ...stateEdits, ...(await countFinishedSteps(store, id)) } };
+}

@@ -1,0 +1,25 @@
+import { html } from "hono/html";
+import type { Store } from "../database/database.js";
+import { countsOf, sumCounts } from "../runs/counts.js";
+import { runPath } from "../runs/notify.js";
+import { earlierRounds, laterRounds, roundNumber } from "../runs/rounds.js";
+import type { Run } from "../store/runs.js";
+import type { Workspace } from "../store/workspaces.js";
+import { changeCounts, statusBadge, summaryCounts } from "./describe.js";
+import { type Html, table } from "./layout.js";
+
+/** All rounds of the apply that `run` belongs to, with the total of what they have done. */
+export async function roundList(store: Store, workspace: Workspace, run: Run): Promise<Html | false> {
+  const rounds = [...(await earlierRounds(store, run)), run, ...(await laterRounds(store, run))];
+  if (rounds.length === 1) return false;
+  const rows = rounds.map((round) => [
+    round === run
+      ? html`<b>Round ${roundNumber(round)}</b>`
+      : html`<a href="${runPath(workspace, round.id)}">Round ${roundNumber(round)}</a>`,
+    statusBadge(round),
+    changeCounts(round),
+  ]);
+  const ended = rounds.filter(({ hasStartedApply, endedAt }) => hasStartedApply && endedAt !== null);
+  const total = summaryCounts(sumCounts(ended.flatMap((round) => countsOf(round) ?? [])), "done");
+  return table(["Round", "Status", "Changes"], [...rows, ["All rounds", "", total]], "");
+}
