@@ -78,6 +78,7 @@ describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => 
       });
     expect((await limit("misspelt")).text).toContain("has no workspace named misspelt");
     expect(await limit(allowed.name)).toMatchObject({ status: 303 });
+    expect(await page("@pools")).toContain(`Open to: <b>Workspaces: ${allowed.name}</b>`);
     await server.apply(allowed, code("a"));
     await expect(server.apply(other, code("a"))).rejects.toThrow("The workspace needs a pool");
   });

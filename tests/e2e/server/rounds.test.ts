@@ -136,6 +136,39 @@ resource "terraform_data" "route" {
     expect((await terraform("apply", "-auto-approve", "-target=terraform_data.subnet")).code).toBe(0);
   });
 
+  it("lists a workspace as half applied after a discarded round or a canceled apply", async () => {
+    const workspace = await server.workspace({ name: "halfway" });
+    const attention = /<h2>Needs attention.*Half applied/s;
+    const first = await server.startRun(workspace, main, { rounds: true });
+    await server.settled(first);
+    await server.api("POST", `/runs/${first}/actions/apply`);
+    const second = await nextRound(first);
+    await server.settled(second);
+    await server.api("POST", `/runs/${second}/actions/discard`);
+    expect(await page("?name=halfway")).toMatch(attention);
+    expect(await page("?name=halfway&status=failed&sort=project")).toContain("Half applied");
+    expect((await server.send("GET", "/metrics")).text).toMatch(/^landform_half_applied_workspaces [1-9]/m);
+    await server.apply(workspace, main);
+    expect(await page("?name=halfway")).not.toContain("Half applied");
+    const slow = 'resource "terraform_data" "slow" {\n provisioner "local-exec" { command = "sleep 100" }\n}';
+    const canceled = await server.startRun(workspace, main + slow, { "auto-apply": true });
+    await server.untilLogged(canceled, "Provisioning");
+    await server.api("POST", `/runs/${canceled}/actions/cancel`);
+    await server.settled(canceled);
+    expect(await page("?name=halfway")).toMatch(attention);
+  });
+
+  it("names the run as the cause of a change by its variable", async () => {
+    const workspace = await server.workspace();
+    const files = 'variable "owner" { default = "ann" }\nresource "terraform_data" "a" { input = var.owner }';
+    await server.apply(workspace, files);
+    const run = await server.startRun(workspace, files, { variables: [{ key: "owner", value: '"bob"' }] });
+    await server.settled(run);
+    const plan = await page(`/${workspace.name}/runs/${run}/plan`);
+    expect(plan).toContain("the run sets owner");
+    expect(plan).not.toContain("run.owner.tfvars");
+  });
+
   it("shows where a failed apply has stopped", async () => {
     const workspace = await server.workspace();
     const failing = 'resource "terraform_data" "a" {\n provisioner "local-exec" { command = "exit 1" }\n}';

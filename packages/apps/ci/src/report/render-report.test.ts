@@ -40,6 +40,16 @@ describe("renderReport", () => {
     expect(renderReport({ commit, entries: outcomes.map((each) => entry(each)) }, 10_000).state).toBe(state);
   });
 
+  it("adds up what all rounds have done, and links each", () => {
+    const first = planned("app", [change("database", ["delete"], {}, null)]);
+    const second = planned("app", [change("disk", ["delete", "create"], {}, {})]);
+    const earlierRounds = [{ ...first, outcome: "applied", url: "https://example.test/1" }];
+    const entries = [{ ...second, outcome: "applied", applied: { add: 0, change: 1, destroy: 0 }, earlierRounds }];
+    const { body, description } = renderReport({ commit, entries }, 10_000);
+    expect(description).toBe("Applied: 0 to add, 1 to change, 1 to destroy.");
+    expect(body).toMatch(/app \(round 1\).*example.test\/1.*app \(round 2\)` \| 0 \| 1 \| 0 .*thing.database/s);
+  });
+
   it("shows the paragraphs of an error's summary as prose", () => {
     const summary = "The bucket does not exist.\n\nCreate it, and wait\na minute.\n";
     const diagnostics = [{ severity: "error", summary, detail: "See the log." }] as const;

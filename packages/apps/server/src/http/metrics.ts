@@ -3,6 +3,7 @@ import type { Database, Store } from "../database/database.js";
 import { secondsAgo } from "../database/expressions.js";
 import { loadOfPools } from "../pools/pool-queue.js";
 import { countRows } from "../store/count-rows.js";
+import { halfAppliedWorkspaces } from "../store/half-applied.js";
 import { selectSilentJobs } from "../store/jobs.js";
 import { listAllPools } from "../store/pools.js";
 import { hasDrifted, isStayingBehind } from "../store/workspaces.js";
@@ -60,6 +61,11 @@ const totals: readonly {
     name: "behind_workspaces",
     help: "Workspaces that lack a commit or a changed output, and have no run under way",
     read: ({ query }) => countRows(query.selectFrom("workspaces").where(isStayingBehind)),
+  },
+  {
+    name: "half_applied_workspaces",
+    help: "Workspaces whose apply has stopped halfway or lacks a round, and that have no run under way",
+    read: async (store) => (await halfAppliedWorkspaces(store)).length,
   },
   {
     name: "drifted_workspaces",

@@ -122,7 +122,7 @@ async function prepareWork(
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }
 
-/** One file each, so that an error in an expression names its variable. */
+/** One file each, so that an error in an expression names its variable. A plan's causes recognize these names. */
 function variableFile({ source, key, value, isHcl }: TaskVariable): { readonly name: string; readonly text: string } {
   const name = `variables/${source}.${key}.tfvars`;
   return isHcl

@@ -1,4 +1,4 @@
-import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
+import { type Expression, expressionBuilder, type RawBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf, contains } from "../database/expressions.js";
 import type { Schema } from "../database/schema.js";
@@ -21,7 +21,9 @@ export interface WorkspaceFilter {
   readonly runStatuses?: readonly string[];
   readonly isDrifted?: boolean;
   readonly status?: WorkspaceStatus | undefined;
-  readonly order?: keyof typeof orders | undefined;
+  /** These workspaces have the status `failed`, whatever their current run is. */
+  readonly halfAppliedIds?: readonly string[];
+  readonly order?: keyof typeof orders | "status" | undefined;
 }
 
 const eb = expressionBuilder<Schema, "workspaces">();
@@ -36,12 +38,18 @@ export function needsAttention(workspace: Workspace): boolean {
   return workspace.statusFlags >= statusFlags.checks;
 }
 
+/** The plain column if that suffices, because it has an index. */
+function flagsOf({ halfAppliedIds = [] }: WorkspaceFilter): RawBuilder<number> {
+  if (halfAppliedIds.length === 0) return sql`status_flags`;
+  const isHalfApplied = eb("workspaces.id", "=", anyOf(halfAppliedIds));
+  return sql`(status_flags | CASE WHEN ${isHalfApplied} THEN ${sql.lit(statusFlags.failed)} ELSE 0 END)`;
+}
+
 const orders = {
   name: sql`name`,
   "-name": sql`name DESC`,
   "current-run.created-at": sql`run_created_at, name`,
   "-current-run.created-at": sql`run_created_at DESC NULLS LAST, name`,
-  status: sql`status_flags DESC, name`,
   project: sql`(SELECT name FROM projects WHERE id = project_id), name`,
   tag: sql`first_tag, name`,
 } as const;
@@ -64,7 +72,7 @@ export async function listWorkspaces(
 ): Promise<Page<Workspace>> {
   const { organization } = scope;
   const conditions = await workspaceConditions(store, scope, filter);
-  const order = orders[filter.order ?? "name"];
+  const order = filter.order === "status" ? sql`${flagsOf(filter)} DESC, name` : orders[filter.order ?? "name"];
   const source = store.query
     .selectFrom("workspaces")
     .where("organization", "=", organization)
@@ -103,11 +111,11 @@ export async function countByStatus(
 ): Promise<ReadonlyMap<WorkspaceStatus, number>> {
   const groups = await store.query
     .selectFrom("workspaces")
-    .select(["statusFlags as flags", eb.fn.countAll<number>().as("count")])
+    .select([flagsOf(filter).as("flags"), eb.fn.countAll<number>().as("count")])
     .where("organization", "=", scope.organization)
-    .where("statusFlags", ">", 0)
+    .where(flagsOf(filter), ">", 0)
     .where(eb.and(await workspaceConditions(store, scope, filter)))
-    .groupBy("statusFlags")
+    .groupBy("flags")
     .execute();
   const total = (flag: number): number => groups.reduce((sum, { flags, count }) => sum + (flags & flag ? count : 0), 0);
   return new Map(workspaceStatuses.map((status) => [status, total(statusFlags[status])]));
@@ -161,7 +169,7 @@ function conditionsOf(filter: WorkspaceFilter): readonly Expression<SqlBool>[] {
     projectId !== "" && eb("projectId", "=", projectId),
     runStatuses.length > 0 && eb("runStatus", "=", anyOf(runStatuses)),
     // The comparison limits the part of the index that is read.
-    flag !== undefined && sql<SqlBool>`status_flags >= ${flag} AND status_flags & ${flag} <> 0`,
+    flag !== undefined && sql<SqlBool>`${flagsOf(filter)} >= ${flag} AND ${flagsOf(filter)} & ${flag} <> 0`,
     isDrifted && hasDrifted,
   ].filter((condition) => condition !== false);
 }

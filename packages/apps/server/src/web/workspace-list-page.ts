@@ -5,6 +5,7 @@ import { pageRequest, validated } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { behindReasons } from "../runs/behind/reasons.js";
 import { may } from "../security/access.js";
+import { halfAppliedWorkspaces } from "../store/half-applied.js";
 import { listProjects, type Project } from "../store/projects.js";
 import type { Run } from "../store/runs.js";
 import {
@@ -61,7 +62,12 @@ type ListQuery = z.infer<typeof listQuery>;
 export const workspaceListPage: Route = route("GET /app/:organization", "read", organizationMember, async (request) => {
   const { database, http, organization, record, token } = request;
   const query = validated(listQuery, http.req.query());
-  const [place, filter] = [{ organization, holder: token }, filterOf(query)];
+  const halfAppliedIds = await halfAppliedWorkspaces(database, organization);
+  const isHalfApplied = ({ id }: Workspace): boolean => halfAppliedIds.includes(id);
+  const [place, filter] = [
+    { organization, holder: token },
+    { ...filterOf(query), halfAppliedIds },
+  ];
   const [page, counts, allProjects] = await Promise.all([
     listWorkspaces(database, place, { ...filter, status: query.status || undefined }, pageRequest(request, 50)),
     countByStatus(database, place, filter),
@@ -78,11 +84,16 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
   ]);
   const firstSteps = html`There is no workspace yet. <code>init</code> creates the one that a <code>cloud</code> block names.`;
   const section = (heading: string | false, entries: typeof listed): Html => {
-    const rows = entries.map(([workspace, run]) => rowOf(workspace, run, reasons.get(workspace.id), projects));
+    const rows = entries.map(([workspace, run]) =>
+      rowOf(workspace, run, isHalfApplied(workspace), reasons.get(workspace.id), projects),
+    );
     const whenEmpty = record.workspaceCount === 0 ? firstSteps : "No workspace matches.";
     return html`${heading && html`<h2>${heading}</h2>`}${table(["Workspace", "Status", "Current run", "Project", "Objects"], rows, whenEmpty, "workspaces")}`;
   };
-  const urgent = query.sort === "status" && !query.status ? listed.filter(([each]) => needsAttention(each)) : [];
+  const urgent =
+    query.sort === "status" && !query.status
+      ? listed.filter(([each]) => needsAttention(each) || isHalfApplied(each))
+      : [];
   const others = listed.slice(urgent.length);
   const body = html`<div class="heading">
       <h1>Workspaces <span class="muted">${page.total}</span></h1>${creationForm(request, projects, query)}
@@ -134,6 +145,7 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
 function rowOf(
   workspace: Workspace,
   run: Run | undefined,
+  isHalfApplied: boolean,
   behindReason: string | undefined,
   projects: readonly Project[],
 ): readonly unknown[] {
@@ -143,7 +155,7 @@ function rowOf(
     : html`<span class="muted">No run yet</span>`;
   return [
     html`<a class="name" href="${workspacePath(workspace)}">${workspace.name}</a> ${tagLinks(workspace, project?.tags)}`,
-    statusBadges(workspace, run),
+    statusBadges(workspace, run, isHalfApplied),
     html`${current}${behindReason && html`<div class="help reason">${behindReason}</div>`}`,
     project && html`<a class="muted" href="?project=${project.id}">${project.name}</a>`,
     workspace.resourceCount,

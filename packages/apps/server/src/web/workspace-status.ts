@@ -18,18 +18,19 @@ export async function withCurrentRuns(
 }
 
 /** Each badge leads to the page with the details. */
-export function statusBadges(workspace: Workspace, run: Run | undefined): Html {
+export function statusBadges(workspace: Workspace, run: Run | undefined, isHalfApplied = false): Html {
   const { drift, failedChecks, lockTokenId } = workspace;
   const link = (runId: string | undefined, content: Html): Html =>
     html`<a href="${runId === undefined ? workspacePath(workspace) : runPath(workspace, runId)}">${content}</a> `;
   const waitsInGroup = workspace.behind?.isCatchingUp === true && run?.endedAt !== null;
   // A green or grey badge would distract from the problem beside it.
   const isOverruled =
-    (needsAttention(workspace) || waitsInGroup) &&
+    (needsAttention(workspace) || isHalfApplied || waitsInGroup) &&
     ["applied", "planned_and_finished", "canceled", "discarded"].includes(run?.status ?? "");
   const checks = failedChecks.length === 1 ? "1 failed check" : `${failedChecks.length} failed checks`;
   return html`${[
     run && !isOverruled && link(run.id, statusBadge(run)),
+    isHalfApplied && run?.status !== "errored" && link(undefined, badge("bad", "Half applied")),
     staysBehind(workspace) && link(undefined, badge("attention", "Behind")),
     workspace.isRestored && link(undefined, badge("attention", "Held")),
     waitsInGroup && link(undefined, badge("busy", "Catching up")),

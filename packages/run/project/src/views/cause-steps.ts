@@ -262,6 +262,9 @@ function dataStep({ filename, line, evidence }: DataPlace, isUncertain = false):
   };
 }
 
+/** A server's job passes each variable in such a file, which its user never sees. */
+const serverVariableFile = /\/run-\w+\/work\/variables\/(run|workspace|priority)\.([^.]+)\.tfvars(?:\.json)?$/;
+
 /** It names the place and never the value, which can be a secret that nothing marks. */
 function settingStep(name: string, setBy: NonNullable<Origin["setBy"]>, declaration: SourceRange): CauseStep {
   const variable = /\bvar\.([^.[]+)/.exec(name)?.[1] ?? name;
@@ -271,8 +274,11 @@ function settingStep(name: string, setBy: NonNullable<Origin["setBy"]>, declarat
     isSetting: true,
   });
   switch (setBy.kind) {
-    case "file":
-      return setting(`sets ${variable}`, setBy.filename, setBy.line);
+    case "file": {
+      const [, owner, key] = serverVariableFile.exec(setBy.filename) ?? [];
+      if (key !== variable) return setting(`sets ${variable}`, setBy.filename, setBy.line);
+      return setting(`${owner === "run" ? "the run" : "the workspace"} sets ${variable}`);
+    }
     case "default":
       return setting(`default of ${variable}`, declaration.filename, declaration.start.line);
     case "command-line":
