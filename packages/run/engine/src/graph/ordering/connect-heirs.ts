@@ -16,46 +16,68 @@ import { connectUnlessCyclic, type OptionalEdge } from "./connect-unless-cyclic.
 import { isDestroyedLate } from "./object-before.js";
 
 /**
- * Make an object that may take the name of another wait for that one's destruction. A single apply orders the two
- * through the change of a shared dependency, which an earlier round may have applied. Needs all other orders.
+ * Make an object that takes the name of another wait until that name is free. Terraform orders the two only through the change
+ * of a shared dependency, which an earlier round, or a failed apply with conditional replacements, may have made.
+ * Needs all other orders.
  */
 export function connectHeirs(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
-  if (plan.mayFollowRound !== true) return;
   const vertices = [...draft.vertices()];
-  const leaving = vertices
-    .filter((vertex) => vertex.kind === "destroy")
-    .filter((vertex) => vertex.change.condition === undefined && !isDestroyedLate(vertex, plan.priorState));
   const made = vertices
     .filter((vertex) => vertex.kind === "apply")
     .filter(({ resource }) => resource.config.mode === "managed");
+  const destroyed = vertices
+    .filter((vertex) => vertex.kind === "destroy")
+    .filter((vertex) => vertex.change.condition === undefined && !isDestroyedLate(vertex, plan.priorState));
+  const leaving = [...destroyed, ...made.filter(isRenamed)];
+  if (leaving.length === 0) return;
   const madeByType = groupBy(made, typeOf);
-  const edges = [...groupBy(leaving, typeOf)].flatMap(([type, old]) =>
-    heirEdges(draft, old, madeByType.get(type) ?? []),
-  );
+  const edges = [...groupBy(leaving, typeOf)].flatMap(([type, old]) => {
+    const heirs = madeByType.get(type) ?? [];
+    return [
+      ...namesakeEdges(draft, old, heirs, ["name"]),
+      ...(plan.mayFollowRound ? likelyEdges(draft, old, heirs) : []),
+    ];
+  });
   connectUnlessCyclic(draft, edges);
+}
+
+type Leaving = ApplyVertex | DestroyVertex;
+
+function isRenamed({ change: { change } }: ApplyVertex): boolean {
+  const name = change.action === "update" ? nameOf(change.after, ["name"]) : undefined;
+  return name !== undefined && name !== nameOf(change.before, ["name"]);
 }
 
 const typeOf = ({ change }: ApplyVertex | DestroyVertex): string => change.address.resource.type;
 
-/** An object's name is its argument `name`, or the arguments that force some replacement of its type. */
-function heirEdges(
+/** `names` are the arguments that make up an object's name. */
+function namesakeEdges(
   draft: GraphDraft<Vertex>,
-  leaving: readonly DestroyVertex[],
+  leaving: readonly Leaving[],
+  made: readonly ApplyVertex[],
+  names: readonly string[],
+): readonly OptionalEdge[] {
+  const heirs = groupBy(
+    made.filter(({ change: { change } }) => nameOf(change.after, names) !== nameOf(change.before, names)),
+    ({ change }) => nameOf(change.change.after, names),
+  );
+  return [...groupBy(leaving, ({ change }) => nameOf(change.change.before, names))].flatMap(([name, old]) =>
+    name === undefined ? [] : edgesBetween(draft, old, heirs.get(name) ?? []),
+  );
+}
+
+/** After a round, the arguments that force some replacement of a type count as a name too. */
+function likelyEdges(
+  draft: GraphDraft<Vertex>,
+  leaving: readonly Leaving[],
   made: readonly ApplyVertex[],
 ): readonly OptionalEdge[] {
   const forcing = leaving.map(({ change }) =>
     change.requiredReplace.flatMap(([step]) => (step?.kind === "attribute" ? step.name : [])),
   );
-  const namings = new Map([["name"], ...forcing].map((names) => [names.join(), names]));
-  const byName = [...namings.values()].flatMap((names) => {
-    const heirs = groupBy(
-      made.filter(({ change: { change } }) => nameOf(change.after, names) !== nameOf(change.before, names)),
-      ({ change }) => nameOf(change.change.after, names),
-    );
-    return [...groupBy(leaving, ({ change }) => nameOf(change.change.before, names))].flatMap(([name, old]) =>
-      name === undefined ? [] : edgesBetween(draft, old, heirs.get(name) ?? []),
-    );
-  });
+  const namings = new Map(forcing.map((names) => [names.join(), names]));
+  const destroyed = leaving.filter(({ kind }) => kind === "destroy");
+  const byName = [...namings.values()].flatMap((names) => namesakeEdges(draft, destroyed, made, names));
   // A new object without a known name may be the heir of any deleted one.
   const nameless = made.filter(
     ({ change: { change } }) => change.action === "create" && !nameOf(change.after, ["name"]),
@@ -76,7 +98,7 @@ function nameOf(object: Value, names: readonly string[]): string | undefined {
 /** A barrier keeps the number of edges linear. */
 function edgesBetween(
   draft: GraphDraft<Vertex>,
-  leaving: readonly DestroyVertex[],
+  leaving: readonly Leaving[],
   heirs: readonly ApplyVertex[],
 ): readonly OptionalEdge[] {
   if (leaving.length === 0 || heirs.length === 0) return [];

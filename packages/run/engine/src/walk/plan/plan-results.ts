@@ -44,8 +44,8 @@ export class PlanResults {
   /** The provider configurations, by `formatAbsProviderConfig`, that had unknown settings. */
   readonly unsureProviders = new Set<string>();
   doubtedObjects: readonly DoubtedObject[] = [];
-  /** Why the plan should be made again with providers that do not wait for their settings. It follows "because". */
-  reasonNotToWait: string | undefined;
+  /** Why the plan should be made again with providers that do not wait for their settings. `text` follows "because". */
+  reasonNotToWait: { readonly kind: "tie" | "repetition"; readonly text: string } | undefined;
   readonly checks: CheckResults;
   /** As the last run left it, brought to the present schemas and addresses. */
   readonly previousRun: WorkingState;

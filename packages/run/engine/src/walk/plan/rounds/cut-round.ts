@@ -5,7 +5,7 @@ import type { ConfigVertex } from "../../../graph/vertex.js";
 import type { PlanRun } from "../plan-run.js";
 import { keepOldObjects, taintTriggered } from "./carry-over.js";
 import { deferRelated } from "./defer-related.js";
-import { splitEphemerals } from "./ephemeral-uses.js";
+import { maySplitEphemeral, splitEphemerals } from "./ephemeral-uses.js";
 import { neededBlocks } from "./needed-blocks.js";
 import { acts, blockOf, type Round, roundOf } from "./round.js";
 
@@ -23,9 +23,11 @@ export async function cutRound(graph: Graph<ConfigVertex>, run: PlanRun, diags: 
   const found = [...taintTriggered(round), ...(await splitEphemerals(round))];
   diags.addAll(found);
   if (!waitsForOwnSettings(round, needed)) return;
-  run.results.reasonNotToWait = hasErrors(found)
+  const isTied = hasErrors(found) || (await maySplitEphemeral(round));
+  const text = isTied
     ? "a trigger or an ephemeral value ties their objects to the source of those settings"
     : repeatedSource(round, needed);
+  if (text !== undefined) run.results.reasonNotToWait = { kind: isTied ? "tie" : "repetition", text };
 }
 
 /** Whether a provider waits for settings, and none of those can come from another root that is not applied yet. */

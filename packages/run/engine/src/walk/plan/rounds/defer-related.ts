@@ -56,18 +56,16 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
   const { action } = change.change;
   const name = blockOf(change);
   const isUsed = waiting.usedBlocks.has(name);
+  const isUnsure = results.unsureProviders.has(formatAbsProviderConfig(change.provider));
   if (action === "delete")
-    return isUsed || results.hasDeferred(module, storedObject(change, round)?.dependencies ?? []);
+    return isUsed || isUnsure || results.hasDeferred(module, storedObject(change, round)?.dependencies ?? []);
   const block = round.blocks.get(name);
   if (block === undefined || action === "forget") return false;
   // One apply would replace, update or destroy the waiting object in step with this change.
   const affectsUsers = isUsed && canTrigger(action, context.dialect);
   const mayTakeName = resource.mode === "managed" && waiting.types.has(typeOf(change));
   // With its real settings, the provider may find the object after all.
-  const isDoubted =
-    action === "create" &&
-    results.unsureProviders.has(formatAbsProviderConfig(change.provider)) &&
-    results.previousRun.getObject(change.address) !== undefined;
+  const isDoubted = action === "create" && isUnsure && results.previousRun.getObject(change.address) !== undefined;
   return (
     affectsUsers ||
     isDoubted ||

@@ -53,6 +53,16 @@ export async function splitEphemerals(round: Round): Promise<readonly Diagnostic
   return errors;
 }
 
+/** Whether a waiting object uses a generated value that a new object gets now. Only its provider can tell if it is replaced too. */
+export async function maySplitEphemeral(round: Round): Promise<boolean> {
+  const { changes, deferred } = round.run.results;
+  const waiting = new Set(deferred.flatMap(({ change }) => ephemeralsSentBy(change, round)).map(({ name }) => name));
+  const sent = changes.flatMap((each) => (each.change.action === "update" ? [] : ephemeralsSentBy(each, round)));
+  for (const block of new Set(sent.filter(({ name }) => waiting.has(name)).map(({ block }) => block)))
+    if (await differsEachTime(block, round)) return true;
+  return false;
+}
+
 /** By convention, an update writes a write-only argument only if one such as `password_wo_version` changes. */
 function changesVersion({ change }: ResourceInstanceChange): boolean {
   return !rawEquals(versionsIn(change.before), versionsIn(change.after));

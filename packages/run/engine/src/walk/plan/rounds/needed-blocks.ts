@@ -67,7 +67,13 @@ function childrenOf(
   const isHarmless = (change: ResourceInstanceChange): boolean =>
     ephemeralsSentBy(change, round).length === 0 &&
     ![blockOf(change), ...dependenciesOf(blockOf(change), round)].some((name) => undecided.has(name));
+  // A provider that waits for this round's changes cannot destroy anything ahead of another provider's objects.
+  const providerOf = ({ provider }: ResourceInstanceChange): string => formatAbsProviderConfig(provider);
+  const ownProviders = new Set(parents.map(providerOf));
   return candidates
+    .filter(
+      (change) => ownProviders.has(providerOf(change)) || !round.run.results.unsureProviders.has(providerOf(change)),
+    )
     .filter((change) => storedObject(change, round)?.dependencies.some((name) => blocks.has(name)))
     .filter((change) => holdsHandle(change) || isHarmless(change));
 }
