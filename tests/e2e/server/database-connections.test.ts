@@ -53,6 +53,10 @@ describe.skipIf(!havePostgres || !isOnPath("openssl"))("database connections (ne
     ["tester@localhost:PORT/postgres?sslmode=verify-ca&sslrootcert=CA", true, "does not check the name"],
     ["tester@PLAIN/postgres?sslmode=prefer", false, "is not encrypted"],
     ["tester@TLS/postgres?sslcrl=list", true, "does not support sslcrl"],
+    ["tester@TLS/postgres?ssl_mode=verify-full", true, '"ssl_mode", which has no effect. Did you mean "sslmode"?'],
+    ["tester@TLS/postgres?sslMode=verify-full", true, 'Did you mean "sslmode"?'],
+    ["tester@TLS/postgres?ssl-root-cert=CA", true, 'Did you mean "sslrootcert"?'],
+    ["tester@TLS/postgres?pgbouncer=true&connect_timeout=5", true, '"pgbouncer", which has no effect. Remove it.'],
     ["odd:a#b?c+d%2f@TLS/postgres", true],
     ["TLS?user=odd&password=a#b?c+d/&dbname=postgres", true],
     ["tester@/postgres?host=SOCKET&port=PORT&sslmode=require", false],
@@ -76,6 +80,21 @@ describe.skipIf(!havePostgres || !isOnPath("openssl"))("database connections (ne
     ["tester@TLS/postgres?sslmode=required", "sslmode must be"],
   ])("refuses %s", async (address, message) => {
     await expect(async () => open(address)).rejects.toThrow(message);
+  });
+
+  it.each([
+    ["sslmode=verify-full", "PGSSLROOTCERT"],
+    ["sslrootcert=system", "SSL_CERT_FILE"],
+  ])("verifies %s with %s", async (query, variable) => {
+    const openWith = (file) => open(`tester@TLS/postgres?${query}`, undefined, { [variable]: file });
+    expect((await openWith(words.CA)).url).toContain("sslmode=verify-full");
+    await expect(openWith(words.OTHER)).rejects.toThrow("self-signed");
+  });
+
+  it.each(["require", "verify-ca", "verify-full"])("trusts only PGSSLROOTCERT with sslmode=%s", (mode) => {
+    const { choices } = parseDatabaseUrl(`postgres://localhost/db?sslmode=${mode}`, { PGSSLROOTCERT: "ca.pem" });
+    const roots = choices.map(({ urls }) => new URL(urls[0]).searchParams.get("sslrootcert"));
+    expect(new Set(roots)).toEqual(new Set(["ca.pem"]));
   });
 
   it("goes on verifying a certificate that it could verify at the start", async () => {

@@ -28,9 +28,8 @@ export class Connector {
   }
 
   /** Find the strictest TLS that works. The process keeps it, so no later connection is weaker. Throws if there is none. */
-  static async open({ choices, ignored }: DatabaseUrl, log: Log): Promise<Connector> {
-    if (ignored.length > 0)
-      log(`Warning: landform does not support ${ignored.join(", ")}. Remove that from LANDFORM_DATABASE_URL.`);
+  static async open({ choices, warnings }: DatabaseUrl, log: Log): Promise<Connector> {
+    for (const warning of warnings) log(`Warning: ${warning}`);
     const problems = new Set<string>();
     const failedHosts = new Set<number>();
     for (const { urls, weakness } of choices) {
@@ -135,7 +134,7 @@ function mayDependOnTls(error: unknown): boolean {
 }
 
 function weaknessWarning(weakness: string, problems: readonly string[]): string {
-  return `Warning: the connection to the database ${weakness}, which its sslmode allows. Verifying failed: ${problems.join("; ")}. Use sslmode=verify-full with sslrootcert, or accept this by adding uselibpqcompat=true to the URL.`;
+  return `Warning: the connection to the database ${weakness}, which its sslmode allows. Verifying failed: ${problems.join("; ")}. Use sslmode=verify-full, and name the CA with sslrootcert.`;
 }
 
 function ignore(): void {}

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { unescape as percentDecode } from "node:querystring";
+import { didYouMean } from "@landform/hcl";
 import type { ProcessEnvironment } from "@landform/system";
 import { SetupError } from "../errors.js";
 
@@ -12,8 +13,8 @@ export interface DatabaseUrl {
   readonly name: string;
   /** The strictest comes first. */
   readonly choices: readonly TlsChoice[];
-  /** Parameters that would matter to libpq, and that the driver lacks. */
-  readonly ignored: readonly string[];
+  /** About the parameters that have no effect. */
+  readonly warnings: readonly string[];
 }
 
 export interface TlsChoice {
@@ -38,6 +39,19 @@ const variables = {
 
 const unsupported = ["service", "passfile", "sslpassword", "sslcrl", "sslcrldir", "requirepeer", "require_auth"];
 const unsupportedIfRequired = ["channel_binding", "gssencmode"];
+
+/** The parameters of libpq 18, followed by the driver's own. */
+const knownParameters = [
+  ...Object.keys(variables),
+  ...unsupported,
+  ...unsupportedIfRequired,
+  ...`hostaddr password connect_timeout client_encoding options application_name fallback_application_name keepalives
+    keepalives_idle keepalives_interval keepalives_count tcp_user_timeout replication requiressl sslnegotiation
+    sslcompression sslcertmode sslkeylogfile sslsni ssl_min_protocol_version ssl_max_protocol_version min_protocol_version
+    max_protocol_version krbsrvname gsslib gssdelegation scram_client_key scram_server_key target_session_attrs
+    load_balance_hosts oauth_issuer oauth_client_id oauth_client_secret oauth_scope ssl
+    uselibpqcompat statement_timeout lock_timeout query_timeout idle_in_transaction_session_timeout`.split(/\s+/),
+];
 
 const weaknesses: Keywords = {
   "verify-ca": "does not check the name in its certificate",
@@ -76,16 +90,28 @@ export function parseDatabaseUrl(text: string, env: ProcessEnvironment): Databas
       urls: addresses.map((address) => urlOf(address, tls)),
       weakness: triesToVerify ? weaknesses[tls.sslmode ?? ""] : undefined,
     })),
-    ignored: [
-      ...unsupported.filter((name) => name in given),
-      ...unsupportedIfRequired.filter((name) => given[name] === "require"),
-      ...(hostaddr !== undefined && hostaddr !== host ? ["hostaddr"] : []),
-    ],
+    warnings: parameterWarnings(given, host),
   };
 }
 
+function parameterWarnings(given: Keywords, host: string): readonly string[] {
+  const ignored = [
+    ...unsupported.filter((name) => name in given),
+    ...unsupportedIfRequired.filter((name) => given[name] === "require"),
+    ...(given.hostaddr !== undefined && given.hostaddr !== host ? ["hostaddr"] : []),
+  ];
+  const unknown = Object.keys(given).filter((name) => !knownParameters.includes(name));
+  const warnings = unknown.map((name) => {
+    const advice = didYouMean(name.toLowerCase(), knownParameters) || " Remove it.";
+    return `LANDFORM_DATABASE_URL has the unknown parameter ${JSON.stringify(name)}, which has no effect.${advice}`;
+  });
+  if (ignored.length === 0) return warnings;
+  return [...warnings, `landform does not support ${ignored.join(", ")}. Remove that from LANDFORM_DATABASE_URL.`];
+}
+
 /** The driver takes any mention of TLS for `verify-full`, and installations rely on that. So it precedes libpq's meaning. */
-function tlsSettings(keywords: Keywords, given: Keywords, { HOME }: ProcessEnvironment): readonly Keywords[] {
+function tlsSettings(keywords: Keywords, given: Keywords, env: ProcessEnvironment): readonly Keywords[] {
+  const { HOME, SSL_CERT_FILE } = env;
   const usualFile = (name: string): string | undefined => {
     const file = HOME && path.join(HOME, ".postgresql", name);
     return file && existsSync(file) ? file : undefined;
@@ -96,8 +122,12 @@ function tlsSettings(keywords: Keywords, given: Keywords, { HOME }: ProcessEnvir
   const mode = given.sslmode ?? impliedMode(given) ?? keywords.sslmode;
   const plain = { sslmode: "disable" };
   if (mode === "disable") return [plain];
-  if (root === "system") return [withTls("verify-full")];
-  const verified = [...new Set([given.sslrootcert, root])].map((each) => withTls("verify-full", each));
+  if (root === "system") {
+    // OpenSSL trusts the system's directory of certificates besides that file.
+    const files = SSL_CERT_FILE && existsSync(SSL_CERT_FILE) ? [SSL_CERT_FILE] : [];
+    return [...files.map((file) => withTls("verify-full", file)), withTls("verify-full")];
+  }
+  const verified = [withTls("verify-full", root)];
   const first = given.uselibpqcompat === "true" ? [] : verified;
   const encrypted = withTls(root === undefined ? "require" : "verify-ca", root);
   switch (mode) {
