@@ -198,6 +198,7 @@ const table = `
   admin  organization  GET /organizations/:organization/notification-configurations
   admin  organization  POST /organizations/:organization/notification-configurations
   admin  organization  PATCH /organizations/:organization
+  admin  organization  POST /organizations/:organization/actions/end-restore
   admin  organization  GET /organizations/:organization/audit-events
   admin  organization  GET /organizations/:organization/authentication-token
   admin  organization  POST /organizations/:organization/authentication-token

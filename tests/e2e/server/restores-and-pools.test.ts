@@ -48,6 +48,38 @@ describe.skipIf(!havePostgres)(`restores and pools (${withoutPostgres})`, () => 
     expect(await list()).not.toMatch(/may have lost writes|>Held</);
   });
 
+  it("ends an organization's hold on a page, and continues the runs that waited only for it", async () => {
+    await server.api("POST", "/organizations", resource({ name: "other" }));
+    const start = async (attributes, token) => {
+      const workspace = await server.workspace();
+      const id = await server.startRun(workspace, code("a"), attributes, token);
+      await server.settled(id);
+      return { id, workspace: `/workspaces/${workspace.id}` };
+    };
+    const [manual, doubted, approved] = [await start(), await start(), await start({ "save-plan": true })];
+    server.sql(`UPDATE runs SET hold_reason = 'Another reason.' WHERE id = '${doubted.id}'`);
+    await server.api("POST", `${approved.workspace}/actions/lock`, {});
+    await server.api("POST", `/runs/${approved.id}/actions/apply`);
+    await operate("-declare-restore");
+    await server.api("POST", `${approved.workspace}/actions/unlock`);
+    expect(await server.settled(approved.id)).toMatchObject({ status: "planned" });
+    const automatic = await start({ "auto-apply": true });
+    const expired = await start({ "auto-apply": true }, await server.createToken("apply", undefined, "leaver"));
+    server.sql("UPDATE tokens SET expires_at = now() WHERE name = 'leaver'");
+
+    const [endpoint] = /POST [^"]*end-restore/.exec(await list());
+    expect(await submit({ endpoint })).toMatchObject({ status: 303 });
+    for (const { id } of [approved, automatic]) await untilApplied(id);
+    expect(await Promise.all([manual, doubted, expired].map(({ id }) => server.run(id)))).toMatchObject([
+      { status: "planned", "hold-reason": null },
+      { status: "planned", "hold-reason": "Another reason." },
+      { status: "planned", "hold-reason": expect.stringContaining("a token that has since ended") },
+    ]);
+    for (const organization of ["default", "other"]) await server.workspace({}, organization);
+    expect(server.sql("SELECT organization FROM workspaces WHERE is_restored")).toBe("other");
+    for (const { id } of [manual, doubted, expired]) await server.api("POST", `/runs/${id}/actions/discard`);
+  });
+
   it("moves a queued run with its workspace, and says where it ran", async () => {
     const create = (name) => server.api("POST", "/organizations/default/agent-pools", resource({ name }));
     const [empty, staffed] = [await create("empty"), await create("staffed")];

@@ -13,6 +13,7 @@ import { accessLog } from "./http/access-log.js";
 import { emptyTrail } from "./http/audit-trail.js";
 import { clientAddress } from "./http/client-address.js";
 import { createMetrics } from "./http/metrics.js";
+import { outlastOutage } from "./http/outlast-outage.js";
 import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
 import { type IncomingRequest, notFound, param, type Route } from "./http/route.js";
@@ -139,9 +140,9 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
   };
 
   mount([...publicRoutes(metrics), deliveryRoute].map(withoutToken), errorDocument);
-  mount(apiRoutes.map(withToken(bearerToken)), errorDocument, "/api/v2");
-  mount(protocolRoutes.map(withToken(bearerToken)), errorDocument);
-  mount(signedRoutes.map(withToken((request) => tokenById(request, signerOf(request)))), errorDocument);
+  mount(apiRoutes.map(withToken(bearerToken)).map(outlastOutage), errorDocument, "/api/v2");
+  mount(protocolRoutes.map(withToken(bearerToken)).map(outlastOutage), errorDocument);
+  mount(signedRoutes.map(withToken(signerToken)).map(outlastOutage), errorDocument);
   mount(workerRoutes.map(withPoolToken), errorDocument, workerPath);
   mount(openPages.map(withoutToken), errorPage);
   mount([...pages, formRoute(callApi)].map(withToken(sessionToken)), errorPage);
@@ -161,6 +162,10 @@ function bearerSecret({ http }: IncomingRequest): string {
 async function bearerToken(request: IncomingRequest): Promise<Token | undefined> {
   const secret = bearerSecret(request);
   return secret === "" ? undefined : findTokenBySecret(request.database, secret);
+}
+
+async function signerToken(request: IncomingRequest): Promise<Token | undefined> {
+  return tokenById(request, signerOf(request));
 }
 
 async function sessionToken(request: IncomingRequest): Promise<Token | undefined> {

@@ -1,12 +1,13 @@
 export { createAdminToken } from "./create-token.js";
 export { type DatabaseSettings, openDatabase } from "./database/open-database.js";
-export { beginRestoreHold, endRestoreHold } from "./database/restore-hold.js";
+export { beginRestoreHold } from "./database/restore-hold.js";
 export { startDevServer } from "./dev/start-dev-server.js";
 export { workerReady } from "./dev/supervise-worker.js";
 export { type Log, SetupError } from "./errors.js";
 export { parseProxies } from "./http/client-address.js";
 export { defaultLeaseMs as tokenWorkerLeaseMs } from "./pools/protocol.js";
 export { retireKeys } from "./retire-keys.js";
+export { endRestoreHold } from "./runs/end-restore-hold.js";
 export { type ServerSettings, serve } from "./serve.js";
 export { startTokenWorker } from "./token-worker/start-token-worker.js";
 export { defaultUserRange } from "./worker/job-users.js";

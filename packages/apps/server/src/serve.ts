@@ -7,7 +7,7 @@ import { getRequestListener } from "@hono/node-server";
 import { messageOf } from "@landform/diagnostics";
 import { createApp } from "./create-app.js";
 import type { Database } from "./database/database.js";
-import { restoreDetectionWarning } from "./database/notice-restore.js";
+import { restoreDetectionWarning } from "./database/database-identity.js";
 import { type Log, SetupError } from "./errors.js";
 import { expireJobs } from "./pools/expire-jobs.js";
 import { followPoolChanges } from "./pools/follow-pool-changes.js";
@@ -58,7 +58,7 @@ const stopGraceMs = 5000;
 
 /** Answer the API and the web pages. Throws a `SetupError` if the address or the certificate cannot be used. */
 export async function serve(database: Database, settings: ServerSettings, log: Log): Promise<RunningServer> {
-  const warning = await restoreDetectionWarning(database);
+  const warning = await restoreDetectionWarning(database.query);
   if (warning !== undefined) log(warning);
   const { host, port, tls } = settings;
   const server = createListener(tls);

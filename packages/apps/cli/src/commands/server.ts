@@ -147,9 +147,12 @@ async function declareRestore(service: Service): Promise<number> {
 
 async function endRestore(service: Service): Promise<number> {
   const database = await openDatabase(databaseSettings(service), service.note);
-  const count = await database.transaction(endRestoreHold).finally(() => database.close());
+  const count = await database.restoreWatch
+    .settle()
+    .then(() => database.transaction(endRestoreHold))
+    .finally(() => database.close());
   service.terminal.out(
-    `Workspaces that may apply by themselves again: ${count}. Runs that are already waiting still need an approval.\n`,
+    `Workspaces that may apply by themselves again: ${count}. Runs that waited only for the hold go on.\n`,
   );
   return 0;
 }
@@ -168,6 +171,7 @@ async function serveAlone(service: Service, flags: Flags): Promise<number> {
   service.note(`Serving ${url}`);
   await service.signals[0];
   await stop();
+  await database.restoreWatch.stop();
   return 0;
 }
 

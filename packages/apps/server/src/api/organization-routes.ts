@@ -2,6 +2,7 @@ import { z } from "zod";
 import { noteUnused } from "../http/audit-trail.js";
 import { anyToken, organizationMember, wholeOrganization, wholeServer } from "../http/finders.js";
 import { type AuthenticatedRequest, matchesSearch, type Route, route } from "../http/route.js";
+import { endRestoreHold } from "../runs/end-restore-hold.js";
 import type { Changes } from "../store/changes.js";
 import {
   createOrganization,
@@ -69,6 +70,10 @@ export const organizationRoutes: readonly Route[] = [
   route(`DELETE ${path}`, "own", wholeOrganization, (request) =>
     deleteOrganization(request.database, request.record).then(() => sendNothing(request)),
   ),
+  route(`POST ${path}/actions/end-restore`, "own", wholeOrganization, async (request) => {
+    await request.database.transaction((transaction) => endRestoreHold(transaction, request.organization));
+    return sendNothing(request);
+  }),
   route(`GET ${path}/entitlement-set`, "see", organizationMember, (request) =>
     send(request, {
       type: "entitlement-sets",

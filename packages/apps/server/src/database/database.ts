@@ -1,9 +1,12 @@
 import { setTimeout } from "node:timers/promises";
 import type { DBOSClient } from "@dbos-inc/dbos-sdk";
 import type { Pool, PoolClient } from "pg";
+import type { Log } from "../errors.js";
 import type { Keyring } from "../security/keyring.js";
 import type { Connector } from "./connector.js";
-import { connectQueries, type Queries } from "./queries.js";
+import { ProcessRecord } from "./process-record.js";
+import { buildQueries, connectQueries, type Queries } from "./queries.js";
+import { RestoreWatch } from "./restore-watch.js";
 import { isTransient } from "./transient-errors.js";
 import { activityChannel, application, queueOf, topics, type Workflows } from "./workflows.js";
 
@@ -38,31 +41,29 @@ export class Database implements Store {
   /** A connection for a worker's lease, which stays free when all others wait for locks. It opens on first use. */
   readonly reserved: Store;
   readonly connector: Connector;
+  readonly restoreWatch: RestoreWatch;
   readonly #pools: Pools;
+  readonly #record: ProcessRecord;
 
   /** Use `openDatabase`. */
-  constructor(connector: Connector, pools: Pools, workflows: DBOSClient, keys: Keyring) {
+  constructor(connector: Connector, pools: Pools, workflows: DBOSClient, keys: Keyring, log: Log) {
     this.keys = keys;
-    this.query = connectQueries(pools.main);
+    // A single write gets a transaction too, so that `ProcessRecord` counts it.
+    this.query = buildQueries((text, values) =>
+      text.startsWith("select ")
+        ? pools.main.query(text, values)
+        : this.#transact((client) => client.query(text, values)),
+    );
     this.workflows = workflows;
     this.reserved = { keys, query: connectQueries(pools.reserved) };
     this.connector = connector;
     this.#pools = pools;
+    this.#record = new ProcessRecord(connectQueries(pools.main));
+    this.restoreWatch = new RestoreWatch(this, this.#record, log);
   }
 
-  async transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
-    const client = await this.#pools.main.connect();
-    try {
-      await client.query("BEGIN");
-      const result = await work(this.#transactionOf(client));
-      await client.query("COMMIT");
-      return result;
-    } catch (error) {
-      await client.query("ROLLBACK").catch(() => undefined);
-      throw error;
-    } finally {
-      client.release();
-    }
+  transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    return this.#transact((client) => work(this.#transactionOf(client)));
   }
 
   /** Repeat a transaction until the database is back. A commit's answer can be lost, so `work` must be idempotent. */
@@ -76,8 +77,24 @@ export class Database implements Store {
   }
 
   async close(): Promise<void> {
+    await this.restoreWatch.stop();
     await this.workflows.destroy();
     await Promise.all(Object.values(this.#pools).map((pool) => pool.end()));
+  }
+
+  async #transact<T>(work: (client: PoolClient) => Promise<T>): Promise<T> {
+    const client = await this.#pools.main.connect();
+    try {
+      await client.query("BEGIN");
+      const result = await work(client);
+      await this.#record.commit(client);
+      return result;
+    } catch (error) {
+      await client.query("ROLLBACK").catch(() => undefined);
+      throw error;
+    } finally {
+      client.release();
+    }
   }
 
   #transactionOf(client: PoolClient): Transaction {
@@ -113,13 +130,16 @@ async function nextQueuePosition(query: Queries): Promise<number> {
   return (await next.executeTakeFirstOrThrow()).position;
 }
 
-/** Repeat `work` until the database is back. */
-export async function retryTransient<T>(work: () => Promise<T>): Promise<T> {
+/** Repeat `work` until the database is back, or `mayRetry` refuses. */
+export async function retryTransient<T>(
+  work: () => Promise<T>,
+  mayRetry: (error: unknown) => boolean = () => true,
+): Promise<T> {
   for (;;) {
     try {
       return await work();
     } catch (error) {
-      if (!isTransient(error)) throw error;
+      if (!isTransient(error) || !mayRetry(error)) throw error;
       await setTimeout(retryDelayMs);
     }
   }

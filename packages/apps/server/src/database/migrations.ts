@@ -8,6 +8,7 @@ import { migration7 } from "./migration-7.js";
 import { migration8 } from "./migration-8.js";
 import { migration9 } from "./migration-9.js";
 import { migration10 } from "./migration-10.js";
+import { migration11 } from "./migration-11.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -24,4 +25,5 @@ export const migrations: readonly string[] = [
   migration8,
   migration9,
   migration10,
+  migration11,
 ];

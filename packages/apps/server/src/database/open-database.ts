@@ -9,7 +9,6 @@ import { Connector } from "./connector.js";
 import { Database } from "./database.js";
 import { parseDatabaseUrl } from "./database-url.js";
 import { migrations } from "./migrations.js";
-import { noticeRestore, restoreNotice } from "./notice-restore.js";
 import { connectQueries, type Queries } from "./queries.js";
 import { application, dbosLogger } from "./workflows.js";
 
@@ -50,8 +49,8 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
       applicationName: application.name,
       logger: dbosLogger(log),
     });
-    const database = new Database(connector, pools, workflows, keys);
-    if (await noticeRestore(database)) log(restoreNotice);
+    const database = new Database(connector, pools, workflows, keys, log);
+    await database.restoreWatch.start();
     return database;
   } catch (error) {
     await Promise.all(Object.values(pools).map((pool) => pool.end()));

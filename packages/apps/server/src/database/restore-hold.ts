@@ -1,60 +1,93 @@
-import { type Expression, sql } from "kysely";
-import type { Transaction } from "./database.js";
+import { type AliasableExpression, sql } from "kysely";
+import { z } from "zod";
+import type { Store, Transaction } from "./database.js";
 
-// After a restore, any state may lack objects. So each workspace is marked until a person has approved one of its applies.
+// After lost writes, any state may lack objects. So each workspace is marked until a person has approved one of its applies.
 
+/** Ending the hold finds its runs by this text. */
 export const restoreReason =
-  "The server's database has been restored from a backup. These changes may have been applied since that backup, and the state would then lack their objects. Check that before you approve. If the objects exist, discard this run and import them.";
+  'The server\'s database had a failover or was restored from a backup, and may have lost its latest writes. If these changes were applied in that time, the state lacks their objects. Check that before you approve. If the objects exist, discard this run and import them. An owner can end this hold in the list of workspaces, and an operator with "landform server -end-restore".';
+
+export interface RestoreHold {
+  /** When it began, in milliseconds since 1970. */
+  readonly time: number;
+  /** A sentence for the operator's log. */
+  readonly cause: string;
+}
 
 const name = "restore hold";
+const storedHold = z.object({ version: z.literal(1), time: z.number(), cause: z.string() });
 
-/** A workspace that is created meanwhile is marked too, because a client creates one again that the backup lacks. */
-export const hasRestoreHold: Expression<boolean> = sql`EXISTS (SELECT FROM settings WHERE name = ${name})`;
+/** A workspace that is created meanwhile is marked too, because a client creates one again that the database has lost. */
+export function hasRestoreHold(organization: string): AliasableExpression<boolean> {
+  return sql`EXISTS (SELECT FROM settings, organizations
+    WHERE settings.name = ${name} AND organizations.name = ${organization} AND NOT has_ended_hold)`;
+}
+
+export async function findRestoreHold({ query }: Store): Promise<RestoreHold | undefined> {
+  const row = await query.selectFrom("settings").select("value").where("name", "=", name).executeTakeFirst();
+  // Release 0.6 stored no details.
+  if (row?.value === "") return { time: 0, cause: "The database had a failover or a restore." };
+  return row && storedHold.parse(JSON.parse(row.value));
+}
 
 /** Mark all workspaces, and withdraw the approvals of unfinished runs. */
-export async function beginRestoreHold(transaction: Transaction): Promise<void> {
-  const { query } = transaction;
+export async function beginRestoreHold(
+  { query }: Transaction,
+  cause = "An operator has declared a restore of the database.",
+): Promise<void> {
+  const value = JSON.stringify({ version: 1, time: Date.now(), cause });
   await query
     .insertInto("settings")
-    .values({ name, value: "" })
-    .onConflict((conflict) => conflict.doNothing())
+    .values({ name, value })
+    .onConflict((conflict) => conflict.column("name").doUpdateSet({ value }))
     .execute();
-  await setMarks(transaction, true);
+  await query.updateTable("organizations").set({ hasEndedHold: false }).where("hasEndedHold", "=", true).execute();
+  await query.updateTable("workspaces").set({ isRestored: true }).where("isRestored", "=", false).execute();
+  await query.updateTable("repositoryLinks").set({ isRestored: true }).execute();
   const groups = query.selectFrom("runGroups").select("id").where("kind", "=", "apply").where("endedAt", "is", null);
   await query
     .updateTable("groupMembers")
     .set({ approvedBy: null, approverTokenId: null })
     .where("groupId", "in", groups)
     .execute();
+  // A run keeps any other reason, which outlasts the hold.
   await query
     .updateTable("runs")
-    .set({ holdReason: restoreReason })
+    .set({ holdReason: sql`concat(hold_reason || ${"\n\n"}, ${restoreReason}::text)` })
     .where("endedAt", "is", null)
     .where("status", "in", ["planned", "planned_and_saved", "confirmed", "apply_queued", "applying"])
+    .where(sql<boolean>`strpos(coalesce(hold_reason, ''), ${restoreReason}) = 0`)
     .execute();
-  // The entries that came after the backup are lost, so each audit log needs a mark where they are missing.
-  await recordEverywhere(transaction, "server", "restore");
+  // The latest entries may be lost, so each audit log needs a mark where they are missing.
+  await recordEverywhere({ query }, "server", "restore");
 }
 
-/** Let all workspaces apply by themselves again, and resolve to the number of those that could not. Waiting runs go on waiting. */
-export async function endRestoreHold(transaction: Transaction): Promise<number> {
-  await transaction.query.deleteFrom("settings").where("name", "=", name).execute();
-  await recordEverywhere(transaction, "command line", "server -end-restore");
-  return setMarks(transaction, false);
-}
-
-/** Resolves to the number of workspaces whose mark has changed. */
-async function setMarks({ query }: Transaction, isRestored: boolean): Promise<number> {
+/** Remove the marks in one organization or in all, and resolve to the number of workspaces that had one. */
+export async function clearRestoreMarks({ query }: Transaction, organization: string | undefined): Promise<number> {
+  await query.selectFrom("settings").select("name").where("name", "=", name).forUpdate().execute();
+  const all = query.selectFrom("organizations").select("name");
+  const chosen = organization === undefined ? all : all.where("name", "=", organization);
+  await query.updateTable("organizations").set({ hasEndedHold: true }).where("name", "in", chosen).execute();
+  const stillHeld = await all.where("hasEndedHold", "=", false).executeTakeFirst();
+  if (stillHeld === undefined) await query.deleteFrom("settings").where("name", "=", name).execute();
   const { numUpdatedRows } = await query
     .updateTable("workspaces")
-    .set({ isRestored })
-    .where("isRestored", "<>", isRestored)
+    .set({ isRestored: false })
+    .where("isRestored", "=", true)
+    .where("organization", "in", chosen)
     .executeTakeFirstOrThrow();
-  await query.updateTable("repositoryLinks").set({ isRestored }).execute();
+  const workspaces = query.selectFrom("workspaces").select("id").where("organization", "in", chosen);
+  await query
+    .updateTable("repositoryLinks")
+    .set({ isRestored: false })
+    .where("workspaceId", "in", workspaces)
+    .execute();
   return Number(numUpdatedRows);
 }
 
-async function recordEverywhere({ query }: Transaction, actor: string, request: string): Promise<void> {
+/** Add an entry to the audit log of each organization. */
+export async function recordEverywhere({ query }: Pick<Store, "query">, actor: string, request: string): Promise<void> {
   for (const { name: organization } of await query.selectFrom("organizations").select("name").execute())
     await query
       .insertInto("auditEvents")

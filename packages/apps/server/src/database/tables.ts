@@ -114,6 +114,7 @@ export interface Tables {
     allowsForceDelete: Generated<boolean>;
     notes: Generated<object>;
     poolId: string | null;
+    hasEndedHold: Generated<boolean>;
   };
   people: {
     id: string;
@@ -139,6 +140,13 @@ export interface Tables {
     creatorId: string;
     createdAt: Generated<Date>;
     usedAt: Date | null;
+  };
+  processes: {
+    id: string;
+    writes: Generated<number>;
+    confirmedIdentity: string | null;
+    isWitness: Generated<boolean>;
+    seenAt: Generated<Date>;
   };
   projects: {
     id: string;

@@ -1,5 +1,4 @@
 import type { Database } from "../database/database.js";
-import { noticeRestore } from "../database/notice-restore.js";
 import { RunChange } from "../runs/change-run.js";
 import { type Claimant, claimRun } from "../runs/claim.js";
 import { type Job, renewJob } from "../store/jobs.js";
@@ -17,7 +16,7 @@ export async function claimOffer(
   const { jobId, poolId, tokenId } = claimant;
   const queued = await findQueuedJob(database, poolId, offer);
   if (queued === undefined) return renewJob(database, jobId, tokenId);
-  await noticeRestore(database);
+  await database.restoreWatch.settle();
   const isTaken = await database.transaction(async (transaction) => {
     const change = await RunChange.begin(transaction, queued.runId);
     // A worker with the database may have dequeued the job while this waited for the run's lock.

@@ -29,6 +29,8 @@ export interface JobResult {
   readonly stateId: string | null;
 }
 
+export const interruptionReason = "The apply was interrupted.";
+
 type Applied = Extract<Outcome, { kind: "applied" }>;
 type Planned = Extract<Outcome, { kind: "planned" }>;
 
@@ -96,7 +98,7 @@ async function pause(change: RunChange): Promise<void> {
 
 async function concludePlan(change: RunChange, outcome: Planned, { stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
-  const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, plannedStateId, options } = change.run;
+  const { kind, hasStartedApply, plannedStateId, options } = change.run;
   if (outcome.remainder && options.round?.mustBeLast && kind !== "speculative")
     return change.fail(roundsRefusal.summary, roundsRefusal.detail);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
@@ -110,7 +112,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
   if (hasStartedApply) {
     // The part that is done may have changed outputs, and the rest can wait for days.
     await recordOutputs(change.transaction, change.workspace, plannedStateId, change.run);
-    return hold(change, outcome.holdReason ?? "The apply was interrupted.");
+    return hold(change, outcome.holdReason ?? interruptionReason);
   }
   // Dependent workspaces follow the last round, so it has the outputs that any round has changed.
   const previous = await findRun(change.transaction, options.round?.previousRunId ?? null);
@@ -130,6 +132,12 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
   if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
+  return approveOrWait(change, member);
+}
+
+/** Confirm a finished plan if an approval in advance covers it. Otherwise the run waits for a person. */
+export async function approveOrWait(change: RunChange, member: GroupMember | undefined): Promise<void> {
+  const { autoApply, createdBy, creatorTokenId } = change.run;
   // Any other run waits anyway, and `decide` asks for its approval on the page.
   const isUnattended = autoApply || creatorTokenId === null;
   if (change.workspace.isRestored && isUnattended && !member?.approvedBy) return hold(change, restoreReason);

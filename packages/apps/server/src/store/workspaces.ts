@@ -274,7 +274,7 @@ export function createWorkspace(
     inheritsExecutionMode,
     ...(inheritsExecutionMode && inheritedFrom(project)),
     nextDriftAt: firstDriftCheck(settings),
-    isRestored: hasRestoreHold,
+    isRestored: hasRestoreHold(project.organization),
   };
   return store.query.insertInto("workspaces").values(row).returning(selected).executeTakeFirstOrThrow();
 }

@@ -1,7 +1,6 @@
 import { messageOf } from "@landform/diagnostics";
 import { type Forge, ForgeError, type PullRequest } from "@landform/forge";
 import type { Database } from "../database/database.js";
-import { noticeRestore, restoreNotice } from "../database/notice-restore.js";
 import { type Log, RequestError } from "../errors.js";
 import { findConnection } from "../store/forge-connections.js";
 import { modulesOfRepository } from "../store/modules.js";
@@ -60,7 +59,7 @@ export async function checkRepository(
       },
     );
   await attempt(repository.identifier, async () => {
-    await noticeRestore(database);
+    await database.restoreWatch.settle();
     await database.transaction(async (transaction) => {
       const commits = await takeHints(transaction, repository.id);
       await unsettlePulls(transaction, repository.id, commits);
@@ -91,10 +90,7 @@ export async function checkRepository(
       followers,
       tagFollowers,
     });
-    if (await noticeForgottenRuns(check)) {
-      log(`${repository.identifier} has the statuses of runs that the database lacks. ${restoreNotice}`);
-      return;
-    }
+    if (await noticeForgottenRuns(check)) return;
     await attempt("No webhook could be set up, so changes are noticed later", () => ensureWebhook(check));
     // Publish module versions first, because runs may need those that are tagged on their commit.
     for (const module of modules)

@@ -24,7 +24,8 @@ export async function noticeForgottenRuns(check: Check): Promise<boolean> {
   await check.write(async (transaction) => {
     await recordRestoreCheck(transaction, repository.id);
     if (!isRestored) return;
-    await beginRestoreHold(transaction);
+    const cause = `The database seems to be restored: ${repository.identifier} has the statuses of runs that it lacks.`;
+    await beginRestoreHold(transaction, cause);
     await hintRepository(transaction, repository.id);
   });
   return isRestored;

@@ -1,12 +1,24 @@
 import { html } from "hono/html";
 import { hasRestoreHold } from "../database/restore-hold.js";
+import { may } from "../security/access.js";
+import { apiForm } from "./api-forms.js";
 import { type Html, notice } from "./layout.js";
 import type { OrganizationPageRequest } from "./organization-frame.js";
 
+const form = {
+  button: "End the hold",
+  question: "End the hold? Waiting runs then apply, and create again any object that their state lacks.",
+};
+
 /** The hold after a restore or a failover, for the list of workspaces. */
-export async function restoreHoldNotice({ database }: OrganizationPageRequest): Promise<Html | false> {
-  const hold = await database.query.selectFrom("settings").select("name").where(hasRestoreHold).executeTakeFirst();
+export async function restoreHoldNotice(request: OrganizationPageRequest): Promise<Html | false> {
+  const { database, organization, token } = request;
+  const { isHeld } = await database.query
+    .selectNoFrom(hasRestoreHold(organization).as("isHeld"))
+    .executeTakeFirstOrThrow();
+  if (!isHeld) return false;
   const text = html`<b>The database may have lost writes in a failover or a restore.</b>
     The next apply of each held or new workspace needs a person.`;
-  return hold !== undefined && notice("attention", text);
+  const endpoint = `POST /organizations/${organization}/actions/end-restore` as const;
+  return notice("attention", text, may(token, "own", { organization }) && apiForm(request, endpoint, form));
 }

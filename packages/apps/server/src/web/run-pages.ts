@@ -114,7 +114,7 @@ function optionsOf({ options: { mode, targets, replace, refresh } }: Run): strin
 
 async function cautionNotice({ database, run, workspace }: RunPageRequest): Promise<Html | false> {
   const caution = run.hasStartedApply ? undefined : (await cautionsOf(database, [workspace])).get(workspace.id);
-  return caution !== undefined && caution !== run.holdReason && notice("attention", caution);
+  return caution !== undefined && !run.holdReason?.includes(caution) && notice("attention", caution);
 }
 
 async function waitingNotice({ database, run, workspace }: RunPageRequest): Promise<Html | false> {

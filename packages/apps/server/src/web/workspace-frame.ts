@@ -149,7 +149,7 @@ async function behindNotice(request: WorkspacePageRequest): Promise<Html | false
 function restoreNotice({ workspace }: WorkspacePageRequest): Html | false {
   const advice =
     workspace.executionMode === "local" ? "Check the plan before you apply." : "Its next apply needs a person.";
-  const text = html`<b>The database has been restored,</b> so this state may lack objects. ${advice}`;
+  const text = html`<b>The database may have lost writes in a failover or a restore,</b> so this state may lack objects. ${advice}`;
   return workspace.isRestored && notice("attention", text);
 }
 

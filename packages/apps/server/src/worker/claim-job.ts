@@ -1,5 +1,4 @@
-import { type Database, retryTransient } from "../database/database.js";
-import { noticeRestore } from "../database/notice-restore.js";
+import { type Database, retryTransient, type Transaction } from "../database/database.js";
 import type { Log } from "../errors.js";
 import { newId } from "../ids.js";
 import { RunChange } from "../runs/change-run.js";
@@ -32,13 +31,13 @@ export async function claimJob(worker: WorkerParts, runId: string): Promise<Clai
     leaseMs: Math.round(leaseMs),
     timeoutMs: Math.round(jobTimeoutMs),
   };
-  // A failover needs no restart of the workers.
-  await retryTransient(() => noticeRestore(database));
-  return database.retryTransaction(async (transaction) => {
+  const claim = async (transaction: Transaction): Promise<ClaimedJob | undefined> => {
     const change = await RunChange.begin(transaction, runId);
     const job = change && (await claimRun(change, claimant));
     if (job === undefined) return undefined;
     const description = await describeJob(transaction, job);
     return { runId, description, session: new JobSession(database, job), heartbeatIntervalMs };
-  });
+  };
+  // An attempt may fail because of a failover, so each one checks for that first.
+  return retryTransient(() => database.restoreWatch.settle().then(() => database.transaction(claim)));
 }

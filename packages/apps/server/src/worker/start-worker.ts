@@ -49,7 +49,10 @@ export async function startWorker(
         () => false,
       ),
     drain: (demand) => jobs.drain(demand),
-    retire: () => database.transaction((transaction) => declareDead(transaction, worker.id)).catch(() => undefined),
+    async retire() {
+      await database.transaction((transaction) => declareDead(transaction, worker.id)).catch(() => undefined);
+      await database.restoreWatch.stop();
+    },
   };
 }
 

@@ -125,8 +125,9 @@ const modules: Sentences = {
 };
 
 const settings: Sentences = {
-  restore: "notice that its database was restored or moved, so entries before this one may be missing",
-  "server -end-restore": "allow automatic applies again after a restore",
+  restore: "notice that its database had a restore or a failover, so entries before this one may be missing",
+  "server -end-restore": "allow automatic applies again after a restore or a failover",
+  "POST /organizations/*/actions/end-restore": "allow automatic applies again after a restore or a failover",
   "POST /organizations": "create {organization:scope}",
   "PATCH /organizations/*": "change the organization's settings",
   "DELETE /organizations/*": "delete {organization:pathEnd}",

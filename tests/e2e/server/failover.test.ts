@@ -1,0 +1,169 @@
+// @module-tag long
+import { setTimeout } from "node:timers/promises";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { retryTransient } from "../../../packages/apps/server/src/database/database.js";
+import { openDatabase } from "../../../packages/apps/server/src/database/open-database.js";
+import { ProcessRecord } from "../../../packages/apps/server/src/database/process-record.js";
+import { endRestoreHold } from "../../../packages/apps/server/src/runs/end-restore-hold.js";
+import { serve } from "../../../packages/apps/server/src/serve.js";
+import { createOrganization } from "../../../packages/apps/server/src/store/organizations.js";
+import { listProjects } from "../../../packages/apps/server/src/store/projects.js";
+import { publishSetting } from "../../../packages/apps/server/src/store/settings.js";
+import { expiryAfter, issueToken } from "../../../packages/apps/server/src/store/tokens.js";
+import { createWorkspace } from "../../../packages/apps/server/src/store/workspaces.js";
+import { havePostgres, type PostgresServer, startPostgres } from "../../kit/servers/postgres.mjs";
+import { until } from "../../support/run-server.js";
+
+describe.skipIf(!havePostgres)("a failover to a standby (skipped without PostgreSQL)", () => {
+  const keys = "a".repeat(64);
+  const running = new Set();
+  let primary: PostgresServer;
+  let standby: PostgresServer;
+
+  beforeAll(async () => {
+    primary = await startPostgres();
+    const database = await openDatabase({ url: primary.url, keys }, () => {});
+    await createOrganization(database, "org");
+    await createWorkspace(database, (await listProjects(database, "org"))[0], { name: "shop" });
+    await database.close();
+  });
+  beforeEach(async () => {
+    primary.query(`DELETE FROM processes; DELETE FROM audit_events; UPDATE workspaces SET is_restored = false;
+      DELETE FROM settings WHERE name = 'restore hold'`);
+    standby = await startPostgres({ primary });
+  });
+  afterEach(async () => {
+    for (const each of running) await each.stop();
+    vi.restoreAllMocks();
+  });
+  afterAll(() => primary?.close());
+
+  /** Stands for a server or a worker. Without `checksItself`, it writes only when the test says so. */
+  async function startProcess({ checksItself = true } = {}) {
+    const log = [];
+    const url = primary.url.replace("/postgres?", `,127.0.0.1:${standby.port}/postgres?`);
+    const database = await openDatabase({ url, keys }, (line) => log.push(line));
+    const keepRecord = () => vi.spyOn(ProcessRecord.prototype, "remove").mockResolvedValueOnce();
+    if (!checksItself) {
+      keepRecord();
+      await database.restoreWatch.stop();
+    }
+    const started = {
+      database,
+      log,
+      write: () => retryTransient(() => publishSetting(database, "url", "https://landform.test")),
+      settle: () => retryTransient(() => database.restoreWatch.settle()),
+      stop: () => running.delete(started) && database.close(),
+      die: () => keepRecord() && started.stop(),
+    };
+    running.add(started);
+    return started;
+  }
+
+  async function catchUp() {
+    const position = primary.query("SELECT pg_current_wal_lsn()").trim();
+    await until(() => standby.query(`SELECT pg_last_wal_replay_lsn() >= '${position}'`).trim() === "t");
+  }
+
+  /** The standby misses what `lose` writes. It is the next test's primary. */
+  async function failOver(lose) {
+    await catchUp();
+    if (lose) await standby.stop("fast").then(lose);
+    await primary.stop(lose ? "immediate" : "fast");
+    if (lose) await standby.start();
+    standby.query("SELECT pg_promote()");
+    primary.close();
+    primary = standby;
+  }
+
+  const isHeld = () => primary.query("SELECT is_restored FROM workspaces").trim() === "t";
+
+  function passSeconds(seconds) {
+    const now = performance.now.bind(performance);
+    vi.spyOn(performance, "now").mockImplementation(() => now() + seconds * 1000);
+  }
+
+  it("holds nothing after a switchover amid writes, whatever has stopped earlier", async () => {
+    await (await startProcess()).die();
+    primary.query("UPDATE processes SET seen_at = now() - interval '31 seconds'");
+    const both = [await startProcess(), await startProcess()];
+    await (await startProcess()).stop();
+    let isWriting = true;
+    const writers = [...both, ...both].map(async ({ write }) => {
+      while (isWriting) await write().then(() => setTimeout(10));
+    });
+    await failOver();
+    await Promise.all(both.map(({ settle }) => settle()));
+    isWriting = false;
+    await Promise.all(writers);
+    expect(isHeld()).toBe(false);
+    for (const { log } of both) expect(log.at(-1)).toContain("has found all its writes");
+  });
+
+  it("holds once after lost writes, and each process logs it", async () => {
+    const both = [await startProcess(), await startProcess()];
+    await failOver(() => Promise.all(both.map(({ write }) => write())));
+    for (const { log } of both) await until(() => /has lost writes.*-end-restore/.test(log.at(-1)));
+    expect([isHeld(), primary.query("SELECT request FROM audit_events")]).toEqual([true, "restore\n"]);
+    await both[0].database.transaction(endRestoreHold);
+    await Promise.all(both.map(({ settle }) => settle()));
+    expect(isHeld()).toBe(false);
+  });
+
+  it.each(["die", "stop"])("holds if the process whose write was lost goes on to %s", async (end) => {
+    const writer = await startProcess({ checksItself: false });
+    await failOver(writer.write);
+    for (let count = 0; count < 3; count++) await writer.write();
+    await writer[end]();
+    const successor = await startProcess();
+    passSeconds(60);
+    await successor.settle();
+    expect([isHeld(), successor.log.at(-1)]).toEqual([true, expect.stringContaining("1 of the servers and workers")]);
+  });
+
+  it("waits for a process that has died, and then holds, although the survivor has lost nothing", async () => {
+    const survivor = await startProcess();
+    await (await startProcess()).die();
+    await failOver();
+    await until(() => survivor.log.at(-1)?.includes("Runs wait"));
+    expect(await Promise.race([survivor.settle(), setTimeout(300, "waiting")])).toBe("waiting");
+    passSeconds(60);
+    await survivor.settle();
+    expect(isHeld()).toBe(true);
+  });
+
+  it("holds if the standby never heard of a process that wrote and died", async () => {
+    const survivor = await startProcess();
+    await failOver(async () => {
+      const { write, die } = await startProcess();
+      await write().then(die);
+    });
+    await survivor.settle();
+    expect(isHeld()).toBe(true);
+  });
+
+  it("holds if no process was running", async () => {
+    await failOver();
+    const { log } = await startProcess();
+    expect([isHeld(), log]).toEqual([true, [expect.stringContaining("no server or worker was running")]]);
+  });
+
+  it("answers a client's read once the database is back", async () => {
+    const { database } = await startProcess();
+    const grant = { name: "dana", role: "admin", organization: "org", workspaceId: null, expiresAt: expiryAfter() };
+    const { secret } = await database.transaction((transaction) => issueToken(transaction, grant));
+    const server = await serve(database, { host: "127.0.0.1", port: 0, requestsPerSecond: 100 }, () => {});
+    onTestFinished(server.stop);
+    const headers = { Authorization: `Bearer ${secret}` };
+    const status = async (path) => (await fetch(server.url.replace("https", "http") + path, { headers })).status;
+    let read: Promise<number>;
+    await failOver(async () => {
+      await primary.stop("fast");
+      read = status("/api/v2/organizations/org");
+      expect(await status("/readyz")).toBe(503);
+      passSeconds(30);
+      await setTimeout(600);
+    });
+    expect(await read).toBe(200);
+  });
+});
