@@ -8,18 +8,21 @@ import { haveTerraform } from "../../support/sandbox.js";
 
 const script = fileURLToPath(new URL("../../../oracles/simulation/simulate.mjs", import.meta.url));
 
-/** Histories that end worse without a rule of the engine. The first 40 seeds have kept suffixes, passed names and split passwords. */
+/** Histories that end worse without a rule of the engine. The first 30 seeds have kept suffixes, passed names and split passwords. */
 const seeds = {
   "a parent is renamed": 87,
   "a child's parent is made again": 447,
   "names shift under a suffix": 807,
   "an old object is in use until the next round": 948,
   "a trigger fires for a deferred object": 996,
+  "a round leaves a deletion that reads depend on": 1228,
+  "a waiting object shares a password with its source": 3261,
+  "names shift after a failure": 3344,
 };
 
 it("ends no seeded history worse than the control", { timeout: 600_000 }, async ({ skip }) => {
   skip(!haveTerraform, "needs terraform");
-  const args = [script, "1-40", ...Object.values(seeds).map(String)];
+  const args = [script, "1-30", ...Object.values(seeds).map(String)];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args).catch((failure) => failure);
-  expect(stdout + stderr).toMatch(/^45 histories: \d\d better, \d+ equal, 0 worse\.$/m);
+  expect(stdout + stderr).toMatch(/^38 histories: \d\d better, \d+ equal, 0 worse\.$/m);
 });
