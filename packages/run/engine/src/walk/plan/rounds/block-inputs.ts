@@ -51,7 +51,7 @@ function provisionerExpressions({ provisioners, connection }: ResourceConfig): r
 
 /** The arguments that a plan compares with the state. */
 function comparedPart({ attributes, blockTypes }: BlockSchema, { lifecycle }: ResourceConfig): BlockSchema {
-  const { ignoreChanges = [] } = lifecycle;
+  const { ignoreChanges } = lifecycle;
   if (ignoreChanges === "all") return emptySchema;
   const ignored = new Set(ignoreChanges.map(({ root }) => root));
   return {
