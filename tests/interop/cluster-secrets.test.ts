@@ -83,7 +83,8 @@ describe.skipIf(!haveKubernetes || !haveVault || !haveProviders || !haveNewerTer
       for (const [view, output] of Object.entries({ text, saved, comment, page, applied, state }))
         expect.soft(linesWithSecrets(output), view).toEqual([]);
       for (const [view, output] of Object.entries({ text, saved, comment, page })) {
-        const hidden = [...visible, ...plainValues(reference)].filter((value) => !output.includes(value));
+        const wanted = view === "comment" || view === "page" ? reference.replace(helmMetadata, "") : reference;
+        const hidden = [...visible, ...plainValues(wanted)].filter((value) => !output.includes(value));
         expect.soft(hidden, view).toEqual([]);
       }
       expect.soft(missingLines(reference, text)).toEqual([]);
@@ -91,6 +92,9 @@ describe.skipIf(!haveKubernetes || !haveVault || !haveProviders || !haveNewerTer
     });
   },
 );
+
+/** Reviews give one line to this computed attribute when it becomes unknown. */
+const helmMetadata = /^( +)~ metadata += \{$[\s\S]*?^\1 {2}\} -> \(known after apply\)$/gm;
 
 function linesWithSecrets(output: string): string[] {
   return output.split("\n").filter((line) => secretTraces.test(line));
