@@ -11,6 +11,7 @@ const { gainsFromTuning, tuneV8For, withDefaultFlags } = require("./v8-flags.js"
 /** Modules that are slow to load and that few commands use. They load when one of their members is first read. */
 const lazyModules = new Set([
   "./bcryptjs.cjs",
+  "./gunzip.cjs",
   "./re2js.cjs",
   "./yaml.cjs",
   "child_process",

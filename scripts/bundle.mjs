@@ -29,6 +29,7 @@ const libraries = [
 /** Our own modules of which one copy serves all groups, with their folders. They share no state with their callers. */
 const sharedModules = {
   "bundle-function": "packages/run/typescript-config/src/api/bundle",
+  gunzip: "packages/language/lang/src/functions/encoding/deflate",
   "secure-context": "packages/storage/http/src",
 };
 

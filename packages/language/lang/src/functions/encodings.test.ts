@@ -111,7 +111,7 @@ describe("gzip", () => {
     Object.entries({
       'base64gunzip("H4sIAAAAAAAA/8pIzcnJBwQAAP//hqYQNgUAAAA=")': '"hello"',
       'base64gunzip(base64gzip("hello"))': '"hello"',
-      'base64gunzip("aGk=")': '! Call to function "base64gunzip" failed: the data is not gzip: unexpected EOF.',
+      'base64gunzip("aGk=")': '! Call to function "base64gunzip" failed: the data is not gzip.',
       'urldecode("a+b%2Fc%C3%A9")': '"a b/cé"',
       'urldecode("%aé")':
         '! Call to function "urldecode" failed: failed to decode URL \'\': invalid URL escape "%a\\xc3".',

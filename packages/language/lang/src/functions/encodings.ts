@@ -30,7 +30,8 @@ import { decodeBase64, encodeBase64 } from "./encoding/base64.js";
 import { findTextEncoding } from "./encoding/charsets/find-text-encoding.js";
 import { parseCsv } from "./encoding/csv.js";
 import { greedyDeflate, maxGreedyInput } from "./encoding/deflate/greedy-compress.js";
-import { gunzip, gzip } from "./encoding/deflate/gzip.js";
+import { gunzip } from "./encoding/deflate/gunzip.js";
+import { gzip, startsAsGzip } from "./encoding/deflate/gzip.js";
 import { decodeQuery, encodeQuery } from "./encoding/url.js";
 import type { FunctionContext } from "./function-context.js";
 import { redacted } from "./redact.js";
@@ -100,11 +101,9 @@ export const base64gunzip = defineFunction({
     const encoded = asString(argument(args, 0));
     const file = decodeBase64(encoded);
     if ("kind" in file) return functionError(`failed to decode base64 data ${redacted(encoded, marks)}`);
+    if (!startsAsGzip(file)) return functionError("the data is not gzip");
     const content = gunzip(file);
-    if ("kind" in content) {
-      const step = content.where === "header" ? "the data is not gzip" : "the gzip data is damaged";
-      return functionError(`${step}: ${content.message}`);
-    }
+    if (content === undefined) return functionError("the gzip data is damaged or incomplete");
     return withMarks(stringValue(new TextDecoder("utf-8", { ignoreBOM: true }).decode(content)), marks);
   },
 });

@@ -1,6 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { gunzip, gzip } from "./gzip.js";
+import { gunzip } from "./gunzip.js";
+import { gzip, gzipHeader, gzipTrailer } from "./gzip.js";
 
 /** Bytes that look random but are the same in each run. */
 function noise(length: number): Uint8Array {
@@ -44,17 +45,50 @@ describe("gzip", () => {
 });
 
 describe("gunzip", () => {
-  const file = gzip(new TextEncoder().encode("hello"));
+  const hello = text("hello", 1);
+  const file = gzip(hello);
+
   it.each([
-    { what: "a file without its end", bytes: file.slice(0, -1), message: "unexpected EOF" },
-    { what: "a wrong checksum", bytes: file.with(file.length - 8, 0), message: "gzip: invalid checksum" },
-    { what: "another kind of file", bytes: new Uint8Array(20), message: "gzip: invalid header" },
-    { what: "nothing", bytes: new Uint8Array(0), message: "EOF" },
-  ])("refuses $what", ({ bytes, message }) => {
-    expect(gunzip(bytes)).toMatchObject({ kind: "gunzipError", message });
+    { what: "a wrong checksum", bytes: file.with(-8, 0) },
+    { what: "a wrong length", bytes: file.with(-4, 6) },
+    { what: "a wrong checksum of an earlier member", bytes: Uint8Array.of(...file.with(-8, 0), ...file) },
+    { what: "a byte after the end", bytes: Uint8Array.of(...gzip(inputs.nothing), 0) },
+    { what: "a second trailer", bytes: Uint8Array.of(...file, ...file.slice(-8)) },
+    { what: "another kind of file", bytes: new Uint8Array(20) },
+  ])("refuses $what", ({ bytes }) => {
+    expect(gunzip(bytes)).toBeUndefined();
   });
 
-  it("reads members one after the other", () => {
-    expect(gunzip(Uint8Array.of(...file, ...file))).toEqual(new TextEncoder().encode("hellohello"));
+  it("refuses a file that is cut anywhere but between members", () => {
+    const two = Uint8Array.of(...file, ...gzipSync(inputs["a short text"]));
+    expect([...two.keys()].filter((length) => gunzip(two.slice(0, length)))).toEqual([file.length]);
+  });
+
+  it("never gives other content when a bit is flipped", () => {
+    const content = noise(200).map((byte) => 97 + (byte % 8));
+    const whole = gzip(content);
+    const results = [...whole].flatMap((byte, index) =>
+      [1, 2, 4, 8, 16, 32, 64, 128].map((bit) => gunzip(whole.with(index, byte ^ bit))),
+    );
+    expect(results.filter((result) => result && Buffer.compare(result, content) !== 0)).toEqual([]);
+  });
+
+  it("reads members one after the other, wherever they end", () => {
+    const members = Array.from({ length: 400 }, (_, index) => text("hello", index % 7));
+    const output = gunzip(Buffer.concat(members.map((member) => gzipSync(member))));
+    expect(Buffer.compare(output, Buffer.concat(members))).toBe(0);
+  });
+
+  it("skips the extra field, the name and the comment", () => {
+    const header = [...gzipHeader.with(3, 4 | 8 | 16), 1, 0, 7, ...text("name\0comment\0", 1)];
+    expect(gunzip(Uint8Array.of(...header, ...file.slice(gzipHeader.length)))).toEqual(hello);
+  });
+
+  it("reads a block of more than 128 KiB without a match", () => {
+    const content = text("a", 300_000);
+    // A final block with the fixed code, in which "a" is 10010001 and the end is seven zeros.
+    const block = Buffer.concat([Uint8Array.of(0x4b), Buffer.alloc(content.length - 1, 0x4c), Uint8Array.of(4, 0)]);
+    const long = Buffer.concat([gzipHeader, block, gzipTrailer(content)]);
+    expect(Buffer.compare(gunzip(long), gunzipSync(long))).toBe(0);
   });
 });
