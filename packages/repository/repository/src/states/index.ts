@@ -12,4 +12,4 @@ export {
   type RootSketch,
 } from "./sketch-root.js";
 export { stateReaders } from "./state-readers.js";
-export { usedOutputs } from "./used-outputs.js";
+export { usedOutputs, usesWholeOutputs } from "./used-outputs.js";

@@ -2,8 +2,9 @@ import { expressionsOf } from "@landform/analysis";
 import type { Module, ModuleNode, ResourceConfig } from "@landform/config";
 import { asString } from "@landform/cty";
 import { type Expression, type TraversalStep, walkExpressions } from "@landform/hcl";
+import { stateReaders } from "./state-readers.js";
 
-/** The steps of a reference, such as `["local", "network", "cidr"]`. A key that is not a literal string is undefined. */
+/** The steps of a reference, such as `["local", "network", "cidr"]`. A key is undefined if it is no literal string, or is given to `lookup`. */
 type Path = readonly (string | undefined)[];
 
 /** The attributes of `terraform_remote_state` and `tfe_outputs` that hold outputs. */
@@ -16,16 +17,28 @@ const outputAttributes = ["outputs", "values", "nonsensitive_values"];
 export function usedOutputs(root: ModuleNode, block: ResourceConfig): readonly string[] | undefined {
   const module = moduleContaining(root, block);
   if (module === undefined || module.program !== undefined) return undefined;
+  const names = stepsIntoOutputs(module, block).map(([name]) => name);
+  return names.every((name) => name !== undefined) ? [...new Set(names)] : undefined;
+}
+
+/**
+ * Whether a configuration uses the outputs of another state as a whole, as `keys` and `for_each` do. Its plan then
+ * depends on which outputs exist. An index or `lookup` takes a single output, whatever its key is.
+ */
+export function usesWholeOutputs({ module, children }: ModuleNode): boolean {
+  const isUsedWhole = (block: ResourceConfig): boolean =>
+    stateReaders.has(block.type) && stepsIntoOutputs(module, block).some((steps) => steps.length === 0);
+  return [...module.dataResources.values()].some(isUsedWhole) || [...children.values()].some(usesWholeOutputs);
+}
+
+/** For each reference that may read the outputs of `block`, its steps from the output's name on. */
+function stepsIntoOutputs(module: Module, block: ResourceConfig): readonly Path[] {
   const isRepeated = block.count !== undefined || block.forEach !== undefined;
-  const names = new Set<string>();
-  for (const [first, type, name, ...rest] of referencesIn(module)) {
-    if (first !== "data" || type !== block.type || name !== block.name) continue;
-    const [attribute, output] = isRepeated ? rest.slice(1) : rest;
-    if (attribute !== undefined && !outputAttributes.includes(attribute)) continue;
-    if (attribute === undefined || output === undefined) return undefined;
-    names.add(output);
-  }
-  return [...names];
+  return referencesIn(module).flatMap(([first, type, name, ...rest]) => {
+    if (first !== "data" || type !== block.type || name !== block.name) return [];
+    const [attribute, ...steps] = isRepeated ? rest.slice(1) : rest;
+    return attribute === undefined || outputAttributes.includes(attribute) ? [steps] : [];
+  });
 }
 
 function moduleContaining(node: ModuleNode, block: ResourceConfig): Module | undefined {
@@ -74,6 +87,13 @@ function referenceStepsOf(expression: Expression, seen: Set<Expression>): Path |
       return extend(referenceStepsOf(expression.source, seen), expression.steps.map(nameOf));
     case "index":
       return extend(referenceStepsOf(expression.collection, seen), [undefined]);
+    case "call": {
+      const [collection] = expression.name === "lookup" ? expression.args : [];
+      return collection && extend(referenceStepsOf(collection, seen), [undefined]);
+    }
+    case "parentheses":
+    case "templateWrap":
+      return extend(referenceStepsOf(expression.inner, seen), []);
     default:
       return undefined;
   }
