@@ -13,29 +13,19 @@ describe("parseReattachedProviders", () => {
       text: JSON.stringify({ "example.com/acme/foo": { Addr: { Network: "tcp", String: "127.0.0.1:1" } } }),
       want: ["example.com/acme/foo 5 0 false tcp 127.0.0.1:1"],
     },
-    { text: "{", want: ["Invalid format for TF_REATTACH_PROVIDERS: unexpected end of JSON input"] },
     {
-      text: "x",
-      want: ["Invalid format for TF_REATTACH_PROVIDERS: invalid character 'x' looking for beginning of value"],
+      text: JSON.stringify({ foo: { ProtocolVersion: null, Pid: null, Test: null, Addr: address } }),
+      want: ["registry.terraform.io/hashicorp/foo 5 0 false unix /tmp/socket"],
     },
-    {
-      text: "[]",
-      want: [
-        "Invalid format for TF_REATTACH_PROVIDERS: json: cannot unmarshal array into Go value of type map[string]main.reattachConfig",
-      ],
-    },
-    {
-      text: JSON.stringify({ foo: { ...entry, ProtocolVersion: "6" } }),
-      want: [
-        "Invalid format for TF_REATTACH_PROVIDERS: json: cannot unmarshal string into Go struct field reattachConfig.ProtocolVersion of type int",
-      ],
-    },
-    {
-      text: JSON.stringify({ foo: { Addr: { Network: "tcp", String: "nope" } } }),
-      want: ['Invalid TCP address "nope" for "foo": address nope: missing port in address'],
-    },
-    { text: JSON.stringify({ "a/b/c/d": entry }), want: ['Error parsing "a/b/c/d" as a provider address: '] },
-    { text: JSON.stringify({ foo: { Addr: { Network: "x" } } }), want: ['Unknown address type "x" for "foo"'] },
+    ...["{", "x", "[]", "null"].map((text) => ({ text, want: ["The value is not a JSON object."] })),
+    ...[
+      null,
+      { ...entry, ProtocolVersion: "6" },
+      { Addr: { Network: "tcp", String: "nope" } },
+      { Addr: { Network: "tcp", String: "127.0.0.1:65536" } },
+      { Addr: { Network: "x", String: "/tmp/socket" } },
+    ].map((foo) => ({ text: JSON.stringify({ foo }), want: ['The entry for "foo" is not valid.'] })),
+    { text: JSON.stringify({ "a/b/c/d": entry }), want: ['The key "a/b/c/d" is not valid. '] },
     {
       text: JSON.stringify({ foo: { ...entry, ProtocolVersion: 4 } }),
       want: ["registry.terraform.io/hashicorp/foo 4 7 true unix /tmp/socket"],
@@ -46,7 +36,7 @@ describe("parseReattachedProviders", () => {
       const { protocolVersion, pid, isTest, address: place } = reattach;
       return [name, protocolVersion, pid, isTest, place.network, place.address].join(" ");
     });
-    const shown = [...found, ...diagnostics.map(({ summary }) => summary)];
+    const shown = [...found, ...diagnostics.map(({ detail }) => detail)];
     expect(shown.map((line, index) => line.slice(0, want[index]?.length))).toEqual(want);
   });
 });
