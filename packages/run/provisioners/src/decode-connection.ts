@@ -1,6 +1,6 @@
 import { isIPv6 } from "node:net";
 import { asNumber, getAttribute, toSafeInteger, type Value } from "@landform/cty";
-import { parseDuration } from "@landform/provider-sdk/go-text";
+import { parseDuration } from "@landform/diagnostics/go-time";
 import { flagArgument, textArgument } from "./arguments.js";
 import type { ConnectionSettings, Login } from "./ssh/connection-settings.js";
 import type { WinrmSettings } from "./winrm/winrm-settings.js";

@@ -1,3 +1,5 @@
+import { parseDuration } from "@landform/diagnostics/go-time";
+
 /**
  * Command-line flags with the rules of Go's `flag` package, which people's scripts rely on: one or two dashes,
  * `-name=value` or `-name value`, booleans only with `=`, and the first argument that is not a flag ends them.
@@ -183,26 +185,8 @@ function parseInteger(text: string): number | undefined {
   return Number.isSafeInteger(value) ? (negative ? -value : value) : undefined;
 }
 
-const unitMs: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  μs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-};
-
 /** A Go duration such as `1h30m` or `500ms`, in milliseconds; a bare `0` needs no unit. */
 export function parseDurationMs(text: string): number | undefined {
-  const negative = text.startsWith("-");
-  const body = text.replace(/^[+-]/, "");
-  if (body === "0") return 0;
-  if (!/^(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/.test(body)) return undefined;
-  let total = 0;
-  for (const [, amount = "", unit = ""] of body.matchAll(/(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)/g)) {
-    total += Number(amount) * (unitMs[unit] ?? 0);
-  }
-  return negative ? -total : total;
+  const nanoseconds = parseDuration(text);
+  return typeof nanoseconds === "string" ? undefined : Number(nanoseconds) / 1e6;
 }

@@ -18,17 +18,17 @@ describe("timeadd", () => {
       'timeadd("2024-01-01T00:00:00Z", "1h-30m")':
         '! Call to function "timeadd" failed: time: unknown unit "h-" in duration "1h-30m".',
       'timeadd("2024-01-01T1:00:00Z", "1h")':
-        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: hour must have exactly two digits.',
+        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: found "1:00:00Z" where a two-digit hour is expected.',
       'timeadd("2024-13-01T00:00:00Z", "1h")':
-        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: cannot use "-01T00:00:00Z" as month.',
+        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: month out of range.',
       'timeadd("2023-02-29T00:00:00Z", "1h")':
         '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: day out of range.',
       'timeadd("2024-01-01T00:00:00", "1h")':
-        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: end of string before UTC offset.',
+        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: end of string where a UTC offset is expected.',
       'timeadd("2024-01-01T00:00:00ZZ", "1h")':
-        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: cannot use "Z" as timestamp segment.',
+        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: found "Z" where the end is expected.',
       'timeadd("2024-01-01", "1h")':
-        "! Call to function \"timeadd\" failed: not a valid RFC3339 timestamp: missing required time introducer 'T'.",
+        '! Call to function "timeadd" failed: not a valid RFC3339 timestamp: end of string where "T" is expected.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);
@@ -44,7 +44,7 @@ describe("timecmp", () => {
       'timecmp("2024-02-30T00:00:00Z", "2023-01-01T00:00:00Z")':
         '! Invalid value for "timestamp_a" parameter: not a valid RFC3339 timestamp: day out of range.',
       'timecmp("x", "2023-01-01T00:00:00Z")':
-        '! Invalid value for "timestamp_a" parameter: not a valid RFC3339 timestamp: cannot use "x" as year.',
+        '! Invalid value for "timestamp_a" parameter: not a valid RFC3339 timestamp: found "x" where a four-digit year is expected.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);
@@ -71,6 +71,7 @@ describe("formatdate", () => {
       'formatdate("Z ZZ ZZZ ZZZZ ZZZZZ", "2018-01-02T00:12:01+05:30")':
         '! Invalid value for "format" parameter: invalid date format verb "ZZ": for the time zone, write Z, ZZZZ or ZZZZZ.',
       'formatdate("MMMM EEE", "2018-05-02T00:12:01Z")': '"May Wed"',
+      'formatdate("EEEE", "1969-12-26T23:00:00-08:00")': '"Friday"',
       'formatdate("YYY", "2018-01-02T23:12:01Z")':
         '! Invalid value for "format" parameter: invalid date format verb "YYY": for the year, write YY or YYYY.',
       'formatdate("\'x", "2018-01-02T23:12:01Z")': '! Invalid value for "format" parameter: unterminated literal \'.',

@@ -8,14 +8,22 @@ import {
   string,
   stringValue,
   unknownValue,
+  type Value,
 } from "@landform/cty";
+import {
+  addNanoseconds,
+  formatRfc3339,
+  isAfter,
+  parseDuration,
+  parseTimestamp,
+  type Timestamp,
+  type TimestampRules,
+  timestampOf,
+} from "@landform/diagnostics/go-time";
 import { languageHas } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
-import { parseDuration } from "./duration.js";
 import { formatDate } from "./format-date.js";
-import { parseTimestamp, type TimestampRules } from "./parse-timestamp.js";
-import { addNanoseconds, compareTimestamps, formatRfc3339, timestampOf } from "./timestamp.js";
 
 export function formatdateFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
@@ -26,8 +34,8 @@ export function formatdateFunction(dialect: Dialect): CtyFunction {
     ],
     returns: string,
     call(args) {
-      const time = parseTimestamp(asString(argument(args, 1)), rulesOf(dialect));
-      if ("kind" in time) return argumentError(1, time.message);
+      const time = timestampIn(argument(args, 1), rulesOf(dialect));
+      if (typeof time === "string") return argumentError(1, time);
       const formatted = formatDate(asString(argument(args, 0)), time);
       return typeof formatted === "string" ? stringValue(formatted) : argumentError(0, formatted.message);
     },
@@ -44,13 +52,19 @@ export function timeaddFunction(dialect: Dialect): CtyFunction {
     mayBeNull: true,
     returns: string,
     call(args) {
-      const time = parseTimestamp(asString(argument(args, 0)), rulesOf(dialect));
-      if ("kind" in time) return functionError(time.message);
+      const time = timestampIn(argument(args, 0), rulesOf(dialect));
+      if (typeof time === "string") return functionError(time);
       const duration = parseDuration(asString(argument(args, 1)));
-      if (typeof duration !== "bigint") return functionError(duration.message);
+      if (typeof duration !== "bigint") return functionError(duration);
       return stringValue(formatRfc3339(addNanoseconds(time, duration)));
     },
   });
+}
+
+/** The timestamp in a string, or a message that says what is wrong with it. */
+function timestampIn(text: Value, rules: TimestampRules): Timestamp | string {
+  const timestamp = parseTimestamp(asString(text), rules);
+  return typeof timestamp === "string" ? `not a valid RFC3339 timestamp: ${timestamp}` : timestamp;
 }
 
 function rulesOf(dialect: Dialect): TimestampRules {
@@ -67,11 +81,11 @@ export const timecmpFunction: CtyFunction = defineFunction({
   ],
   returns: number,
   call(args) {
-    const a = parseTimestamp(asString(argument(args, 0)), lenient);
-    if ("kind" in a) return argumentError(0, a.message);
-    const b = parseTimestamp(asString(argument(args, 1)), lenient);
-    if ("kind" in b) return argumentError(1, b.message);
-    return intValue(Math.sign(compareTimestamps(a, b)));
+    const a = timestampIn(argument(args, 0), lenient);
+    if (typeof a === "string") return argumentError(0, a);
+    const b = timestampIn(argument(args, 1), lenient);
+    if (typeof b === "string") return argumentError(1, b);
+    return intValue(Number(isAfter(a, b)) - Number(isAfter(b, a)));
   },
 });
 
@@ -80,7 +94,7 @@ export function timestampFunction(now: () => number): CtyFunction {
   return defineFunction({
     description: "The current time in UTC, in RFC 3339 syntax.",
     returns: string,
-    call: () => stringValue(formatRfc3339(timestampOf(now()))),
+    call: () => stringValue(formatRfc3339(timestampOf(new Date(now())))),
   });
 }
 
@@ -90,6 +104,8 @@ export function planTimestampFunction(planTimestamp: number | undefined): CtyFun
     description: "The time of the plan in UTC, in RFC 3339 syntax; the same through one run.",
     returns: string,
     call: () =>
-      planTimestamp === undefined ? unknownValue(string) : stringValue(formatRfc3339(timestampOf(planTimestamp))),
+      planTimestamp === undefined
+        ? unknownValue(string)
+        : stringValue(formatRfc3339(timestampOf(new Date(planTimestamp)))),
   });
 }

@@ -1,5 +1,13 @@
 import { quoted } from "@landform/diagnostics";
-import { type CivilTime, civilTime, formatOffset, pad2, padYear, type Timestamp } from "./timestamp.js";
+import {
+  type Civil,
+  clockOf,
+  daysOf,
+  formatYear,
+  formatZone,
+  padded,
+  type Timestamp,
+} from "@landform/diagnostics/go-time";
 
 export interface DateFormatError {
   readonly kind: "dateFormatError";
@@ -15,19 +23,19 @@ const weekdays = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Frida
 /** A letter of the pattern: what each number of repetitions gives, and the rule to tell about any other number. */
 interface DateVerb {
   readonly rule: string;
-  readonly format: Readonly<Record<number, (time: CivilTime, timestamp: Timestamp) => string>>;
+  readonly format: Readonly<Record<number, (time: Civil, timestamp: Timestamp) => string>>;
 }
 
 const verbs: Readonly<Record<string, DateVerb>> = {
   Y: {
     rule: "for the year, write YY or YYYY",
-    format: { 2: ({ year }) => pad2(year % 100), 4: ({ year }) => padYear(year) },
+    format: { 2: ({ year }) => padded(year % 100), 4: ({ year }) => formatYear(year) },
   },
   M: {
     rule: "for the month, write M, MM, MMM or MMMM",
     format: {
       1: ({ month }) => String(month),
-      2: ({ month }) => pad2(month),
+      2: ({ month }) => padded(month),
       3: ({ month }) => (months[month - 1] ?? "").slice(0, 3),
       4: ({ month }) => months[month - 1] ?? "",
     },
@@ -36,8 +44,8 @@ const verbs: Readonly<Record<string, DateVerb>> = {
   E: {
     rule: "for the weekday, write EEE or EEEE",
     format: {
-      3: ({ weekday }) => (weekdays[weekday] ?? "").slice(0, 3),
-      4: ({ weekday }) => weekdays[weekday] ?? "",
+      3: (time) => weekdayOf(time).slice(0, 3),
+      4: weekdayOf,
     },
   },
   h: { rule: "for the hour from 0 to 23, write h or hh", format: shortAndPadded(({ hour }) => hour) },
@@ -49,16 +57,21 @@ const verbs: Readonly<Record<string, DateVerb>> = {
   Z: {
     rule: "for the time zone, write Z, ZZZZ or ZZZZZ",
     format: {
-      1: (_, timestamp) => formatOffset(timestamp, ":", "Z"),
-      3: (_, timestamp) => formatOffset(timestamp, "", "UTC"),
-      4: (_, timestamp) => formatOffset(timestamp, ""),
-      5: (_, timestamp) => formatOffset(timestamp, ":"),
+      1: (_, timestamp) => formatZone(timestamp, ":", "Z"),
+      3: (_, timestamp) => formatZone(timestamp, "", "UTC"),
+      4: (_, timestamp) => formatZone(timestamp, ""),
+      5: (_, timestamp) => formatZone(timestamp, ":"),
     },
   },
 };
 
-function shortAndPadded(field: (time: CivilTime) => number): DateVerb["format"] {
-  return { 1: (time) => String(field(time)), 2: (time) => pad2(field(time)) };
+function weekdayOf({ year, month, day }: Civil): string {
+  // 1 January 1970 was a Thursday.
+  return weekdays.at((daysOf(year, month, day) + 4) % 7) ?? "";
+}
+
+function shortAndPadded(field: (time: Civil) => number): DateVerb["format"] {
+  return { 1: (time) => String(field(time)), 2: (time) => padded(field(time)) };
 }
 
 // A pair of quotes, quoted text (closed or not), a run of one letter, or anything else.
@@ -66,7 +79,7 @@ const tokens = /''|'(?:[^']|'')*'?|([a-zA-Z])\1*|[^'a-zA-Z]+/g;
 
 /** Write `timestamp` by a pattern of letters; text between single quotes stands for itself. */
 export function formatDate(pattern: string, timestamp: Timestamp): string | DateFormatError {
-  const time = civilTime(timestamp);
+  const time = clockOf(timestamp);
   let result = "";
   for (const [token, letter] of pattern.matchAll(tokens)) {
     if (letter !== undefined) {

@@ -1,15 +1,16 @@
-export { decodeBase64 } from "./base64.js";
-export { type Civil, daysOf } from "./calendar.js";
-export { parseDuration } from "./duration.js";
-export { fileErrorText, isNotFound, reasonOf } from "./file-error.js";
-export { parseInt64 } from "./parse-int.js";
 export {
   addDate,
   addSeconds,
+  type Civil,
   clockOf,
+  daysOf,
   formatRfc3339,
   isAfter,
-  parseRfc3339,
+  parseDuration,
   type Timestamp,
   timestampOf,
-} from "./timestamp.js";
+} from "@landform/diagnostics/go-time";
+export { decodeBase64 } from "./base64.js";
+export { fileErrorText, isNotFound, reasonOf } from "./file-error.js";
+export { parseInt64 } from "./parse-int.js";
+export { parseRfc3339 } from "./timestamp.js";

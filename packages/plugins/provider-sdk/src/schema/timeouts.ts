@@ -1,5 +1,5 @@
 import { invariant, timeoutSignal } from "@landform/diagnostics";
-import { parseDuration } from "../go-text/duration.js";
+import { parseDuration } from "@landform/diagnostics/go-time";
 import type { Validator } from "../validation/validator.js";
 import { attr } from "./attr.js";
 import type { Attribute } from "./attribute.js";

@@ -1,5 +1,5 @@
 import { attributeOf, type Value } from "@landform/cty";
-import { parseDuration } from "@landform/lang";
+import { parseDuration } from "@landform/diagnostics/go-time";
 import { readArguments } from "../arguments/read-arguments.js";
 import type { BackendContext, BackendProblem } from "../backend.js";
 
@@ -78,7 +78,7 @@ function duration(config: Value): readonly BackendProblem[] {
     if (given === "") return [];
     const parsed = parseDuration(given);
     if (typeof parsed === "bigint") return [];
-    return [wrong("Invalid Duration", `"${given}" is not a duration such as "1h30m": ${parsed.message}`, name)];
+    return [wrong("Invalid Duration", `"${given}" is not a duration such as "1h30m": ${parsed}`, name)];
   });
 }
 

@@ -1,6 +1,5 @@
 import { asMap, asString, attributeOf, elementsOf, type Value } from "@landform/cty";
 import { type AwsArguments, type AwsSettings, decodeAwsSettings } from "@landform/http";
-import { parseDuration } from "@landform/lang";
 import { type ArgumentDefaults, readArguments } from "../arguments/read-arguments.js";
 import type { BackendContext } from "../backend.js";
 
@@ -46,7 +45,7 @@ export function s3Settings(config: Value, { env }: BackendContext): S3Settings {
     },
     usesPathStyle: given.flag("use_path_style") || given.flag("force_path_style"),
     validatesCredentials: !given.flag("skip_credentials_validation"),
-    aws: withDeprecatedArguments(decodeAwsSettings(given, env, parseDuration), given),
+    aws: withDeprecatedArguments(decodeAwsSettings(given, env), given),
   };
 }
 

@@ -1,6 +1,6 @@
 import { isRecord } from "@landform/diagnostics";
+import { parseDuration } from "@landform/diagnostics/go-time";
 import { type AwsSession, callAws, decodeAwsSettings, isAwsProblem, openAwsSession } from "@landform/http";
-import { parseDuration } from "@landform/lang";
 import { type KeyProvider, keyProblem } from "@landform/state/encryption";
 import type { ArgumentSchema, Arguments } from "../arguments.js";
 import type { KeyProviderType } from "./key-provider-type.js";
@@ -60,7 +60,7 @@ export const awsKms: KeyProviderType = {
     },
   },
   async create(given, context) {
-    const settings = decodeAwsSettings(given, context.env, parseDuration);
+    const settings = decodeAwsSettings(given, context.env);
     const invalid = invalidArgument(given, settings.region);
     if (invalid !== undefined) return keyProblem(invalid);
     const opened = await openAwsSession(settings, context);

@@ -1,3 +1,4 @@
+import { parseDuration } from "@landform/diagnostics/go-time";
 import type { ProcessEnvironment } from "@landform/system";
 
 /** How to reach AWS, and as whom. Empty text means that the environment or the profile decides. */
@@ -79,15 +80,8 @@ export const defaultAwsSettings: AwsSettings = {
   forbiddenAccounts: [],
 };
 
-/** Converts a Go duration to nanoseconds. Any other result means that it is invalid. */
-export type ParseDuration = (text: string) => unknown;
-
 /** Decode the arguments that the `s3` backend and the `aws_kms` key provider share. */
-export function decodeAwsSettings(
-  given: AwsArguments,
-  env: ProcessEnvironment,
-  parseDuration: ParseDuration,
-): AwsSettings {
+export function decodeAwsSettings(given: AwsArguments, env: ProcessEnvironment): AwsSettings {
   const endpoint = (name: AwsService) => given.block("endpoints")?.text(name) ?? "";
   const [config, credentials] = [given.texts("shared_config_files"), given.texts("shared_credentials_files")];
   const [role, web] = [given.block("assume_role"), given.block("assume_role_with_web_identity")];
@@ -109,8 +103,8 @@ export function decodeAwsSettings(
     },
     profile: given.text("profile"),
     files: { ...(config.length > 0 && { config }), ...(credentials.length > 0 && { credentials }) },
-    role: role && decodeRole(role, parseDuration),
-    webIdentity: web && decodeWebIdentity(web, env, parseDuration),
+    role: role && decodeRole(role),
+    webIdentity: web && decodeWebIdentity(web, env),
     allowedAccounts: given.texts("allowed_account_ids"),
     forbiddenAccounts: given.texts("forbidden_account_ids"),
   };
@@ -128,7 +122,7 @@ function overriddenVariables(given: AwsArguments): ProcessEnvironment {
   return Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== ""));
 }
 
-function decodeRole(given: AwsArguments, parseDuration: ParseDuration): AssumedRole {
+function decodeRole(given: AwsArguments): AssumedRole {
   const nanoseconds = parseDuration(given.text("duration"));
   return {
     arn: given.text("role_arn"),
@@ -143,8 +137,8 @@ function decodeRole(given: AwsArguments, parseDuration: ParseDuration): AssumedR
   };
 }
 
-function decodeWebIdentity(given: AwsArguments, env: ProcessEnvironment, parseDuration: ParseDuration): WebIdentity {
-  const role = decodeRole(given, parseDuration);
+function decodeWebIdentity(given: AwsArguments, env: ProcessEnvironment): WebIdentity {
+  const role = decodeRole(given);
   return {
     ...role,
     arn: role.arn || env.AWS_ROLE_ARN || "",

@@ -1,37 +1,35 @@
 import { describe, expect, it } from "vitest";
-import { addDate, clockOf, formatRfc3339, parseRfc3339 } from "./timestamp.js";
+import { parseTimestamp } from "./parse-timestamp.js";
+import { addDate, clockOf, formatRfc3339 } from "./timestamp.js";
 
-describe("parseRfc3339", () => {
+describe("parseTimestamp", () => {
   it.each([
     { text: "2020-02-12T06:36:13Z", want: { unix: 1581489373, nanosecond: 0, zone: 0 } },
     { text: "2020-02-12T06:36:13.1234567891+02:00", want: { unix: 1581482173, nanosecond: 123456789, zone: 7200 } },
     { text: "0001-01-01T00:00:00Z", want: { unix: -62135596800, nanosecond: 0, zone: 0 } },
     { text: "9999-12-31T23:59:59-00:00", want: { unix: 253402300799, nanosecond: 0, zone: 0 } },
     { text: "2020-02-12T6:36:13Z", want: { unix: 1581489373, nanosecond: 0, zone: 0 } },
-    { text: "x", want: 'parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006"' },
-    { text: "2020-02-12", want: 'parsing time "2020-02-12" as "2006-01-02T15:04:05Z07:00": cannot parse "" as "T"' },
-    {
-      text: "2020-02-12T06:36:13",
-      want: 'parsing time "2020-02-12T06:36:13" as "2006-01-02T15:04:05Z07:00": cannot parse "" as "Z07:00"',
-    },
-    { text: "2020-02-12T06:36:13Zx", want: 'parsing time "2020-02-12T06:36:13Zx": extra text: "x"' },
-    { text: "2020-02-31T00:00:00Z", want: 'parsing time "2020-02-31T00:00:00Z": day out of range' },
-    { text: "2020-13-01T00:00:00Z", want: 'parsing time "2020-13-01T00:00:00Z": month out of range' },
-    { text: "2020-02-12T24:00:00Z", want: 'parsing time "2020-02-12T24:00:00Z": hour out of range' },
-    {
-      text: "2020-02-12T06:36:13+25:00",
-      want: 'parsing time "2020-02-12T06:36:13+25:00": time zone offset hour out of range',
-    },
-    {
-      text: "20-02-12T06:36:13Z",
-      want: 'parsing time "20-02-12T06:36:13Z" as "2006-01-02T15:04:05Z07:00": cannot parse "20-02-12T06:36:13Z" as "2006"',
-    },
-    {
-      text: "2020-2-12T06:36:13Z",
-      want: 'parsing time "2020-2-12T06:36:13Z" as "2006-01-02T15:04:05Z07:00": cannot parse "2-12T06:36:13Z" as "01"',
-    },
+    { text: "x", want: 'found "x" where a four-digit year is expected' },
+    { text: "2020-2-12T06:36:13Z", want: 'found "2-12T06:36:13Z" where a two-digit month is expected' },
+    { text: "2020-02-12", want: 'end of string where "T" is expected' },
+    { text: "2020-02-12T06:36:13", want: "end of string where a UTC offset is expected" },
+    { text: "2020-02-12T06:36:13Z\n", want: 'found "\\n" where the end is expected' },
+    { text: "2020-02-31T00:00:00Z", want: "day out of range" },
+    { text: "2020-13-01T00:00:00Z", want: "month out of range" },
+    { text: "2020-02-12T24:00:00Z", want: "hour out of range" },
+    { text: "2020-02-12T06:36:13+25:00", want: "time zone offset hour out of range" },
   ])("$text", ({ text, want }) => {
-    expect(parseRfc3339(text)).toEqual(want);
+    expect(parseTimestamp(text)).toEqual(want);
+  });
+
+  it.each([
+    { text: "2020-02-12T6:36:13Z", want: 'found "6:36:13Z" where a two-digit hour is expected' },
+    { text: "2020-02-12T06:36:13,5Z", want: 'found ",5Z" where a UTC offset is expected' },
+    { text: "2020-02-12T06:36:13+24:00", want: "time zone offset hour out of range" },
+    { text: "2020-02-12T06:36:13-00:60", want: "time zone offset minute out of range" },
+  ])("refuses $text only if it is strict", ({ text, want }) => {
+    expect(parseTimestamp(text, { strict: true })).toBe(want);
+    expect(parseTimestamp(text)).toHaveProperty("unix");
   });
 });
 
@@ -44,7 +42,7 @@ describe("addDate", () => {
     { from: "2024-01-01T00:00:00Z", by: [-2024, 0, -1], want: "-0001-12-31T00:00:00Z" },
   ])("$from + $by", ({ from, by, want }) => {
     const [years = 0, months = 0, days = 0] = by;
-    const timestamp = parseRfc3339(from);
+    const timestamp = parseTimestamp(from);
     if (typeof timestamp === "string") throw new Error(timestamp);
     expect(formatRfc3339(addDate(timestamp, years, months, days))).toBe(want);
   });
