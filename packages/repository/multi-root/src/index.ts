@@ -56,14 +56,9 @@ export {
 export type { RenderedUnit, UnitCommands, UsedErrorRule } from "./root-unit.js";
 export type { RootsOptions } from "./roots-options.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
-export {
-  applyRoots,
-  type RootOutcome,
-  type RootsProgress,
-  type RootsResult,
-  type RootsReview,
-  reportNoProgress,
-} from "./run/apply-roots.js";
+export type { RootOutcome } from "./run/apply-root.js";
+export { applyRoots, type RootsResult, type RootsReview } from "./run/apply-roots.js";
+export type { RootsProgress } from "./run/apply-round.js";
 export { checkPolicies } from "./run/check-roots.js";
 export {
   fetchModules,

@@ -7,9 +7,9 @@ import {
   type RootSet,
   type RootsPlan,
   type RootsResult,
-  reportNoProgress,
+  type RootsReview,
 } from "@landform/multi-root";
-import { type Policies, runRounds } from "@landform/project";
+import type { Policies } from "@landform/project";
 import { toRecordedRoot } from "../compare/compare-changes.js";
 import type { ReportEntry } from "../report/report.js";
 import { type AffectedPlan, initAndPlanRoots, type RecordingRun, reportEntriesOf } from "../roots/plan-affected.js";
@@ -21,7 +21,7 @@ import { approvedPrefix } from "./approval.js";
 import type { BranchHistory } from "./branch-history.js";
 import type { Backlog } from "./root-backlog.js";
 
-/** Applies the pending roots of one job, in as many rounds as they need. A blocked root stops only its dependents. */
+/** Applies the pending roots of one job, with every round behind the gate. A blocked root stops only its dependents. */
 export class RootsApply {
   /** The roots that are blocked from applying, each with the reason that its status shows. */
   readonly held = new Map<string, string>();
@@ -34,7 +34,8 @@ export class RootsApply {
   readonly begun = new Set<string>();
   hasStarted = false;
   isSuperseded = false;
-  readonly #outcomes = new Map<string, RootOutcome>();
+  /** The outcomes that `applyRoots` has reported so far. They are needed even if a later round throws. */
+  #outcomes: ReadonlyMap<string, RootOutcome> = new Map();
   readonly #job: ApplyJob & ApplyMergedRequest;
   readonly #history: BranchHistory;
   readonly #backlog: Backlog;
@@ -64,28 +65,23 @@ export class RootsApply {
       if (!affected?.first.roots.some((root) => root.name === name)) this.held.set(name, "Failed");
     if (affected === undefined) return;
     this.notes.push(...scopeNotes(affected));
-    const applied: RootPlan[] = [];
-    const { stalled } = await runRounds<RootsPlan, RootPlan>(affected.first, {
-      apply: async (plan) => ({ waiting: await this.#applyRound(plan, affected, policies) }),
-      next: (waiting) => {
-        applied.push(...waiting.filter(({ name }) => this.#outcomes.get(name)?.counts.length));
-        return affected.replan(
-          waiting.map(({ name }) => name),
-          applied,
-        );
-      },
-    });
-    reportNoProgress(stalled, run);
-    for (const { name } of stalled) this.held.set(name, "Failed");
+    const review: RootsReview = {
+      policies,
+      onPlan: job.showPlan,
+      gate: (plan) => this.#admitRoots(plan, affected),
+      onApplied: (roots, outcomes) => this.#recordRound(roots, outcomes),
+      replan: affected.replan,
+      ...(job.onProgress && { onProgress: job.onProgress }),
+    };
+    const { stalled = [] } = await applyRoots(affected.first, review, run);
+    for (const name of stalled) this.held.set(name, "Failed");
   }
 
   /**
-   * Apply the allowed roots of `plan`, and return those that need another round. Each job sets its status before
-   * applying, and checks for a newer job after planning, so an older job never undoes a newer job's work.
+   * The roots of a round's plan that may be applied. Each job sets its status before applying, and checks for a newer
+   * job after planning, so an older job never undoes a newer job's work.
    */
-  async #applyRound(plan: RootsPlan, affected: AffectedPlan, policies: Policies): Promise<readonly RootPlan[]> {
-    const job = this.#job;
-    await job.showPlan(plan);
+  async #admitRoots(plan: RootsPlan, affected: AffectedPlan): Promise<readonly RootPlan[]> {
     this.isSuperseded = await this.#checkSuperseded();
     if (this.isSuperseded) {
       if (this.hasStarted)
@@ -94,32 +90,24 @@ export class RootsApply {
     }
     for (const root of plan.roots) await this.#approveOrBlockRoot(root, affected);
     await this.#blockDependents(plan.roots, affected);
-    for (const entry of await reportEntriesOf(job, plan))
+    for (const entry of await reportEntriesOf(this.#job, plan))
       if (!this.#outcomes.get(entry.name)?.counts.length || this.held.has(entry.name))
         this.entries.set(entry.name, entry);
     const roots = plan.roots.filter(({ name }) => !this.held.has(name));
     // Apply even an empty plan if its refresh found drift, so that the state stores the new values.
     const hasReadChanges = roots.some(({ content }) => content !== undefined && content.plan.drift.length > 0);
     if (roots.some(hasChanges)) await this.#markStarted(roots);
-    else if (!hasReadChanges) return [];
-    const { onProgress } = job;
-    const result = await applyRoots(
-      { ...plan, roots },
-      { policies, reviewers: [], ...(onProgress && { onProgress }) },
-      this.#run,
-    );
+    return this.hasStarted || hasReadChanges ? roots : [];
+  }
+
+  #recordRound(roots: readonly RootPlan[], outcomes: ReadonlyMap<string, RootOutcome>): void {
+    this.#outcomes = outcomes;
     for (const root of roots) {
-      const { name } = root;
-      const outcome = result.roots.find((each) => each.name === name) ?? { name, status: "failed", counts: [] };
-      this.#outcomes.set(name, {
-        ...outcome,
-        counts: [...(this.#outcomes.get(name)?.counts ?? []), ...outcome.counts],
-      });
-      if (outcome.status !== "skipped" && hasChanges(root)) this.begun.add(name);
-      if (outcome.status === "failed") this.held.set(name, "Failed");
-      if (outcome.status === "skipped") this.held.set(name, `Not applied, because ${outcome.reason}`);
+      const { status, reason } = outcomes.get(root.name) ?? {};
+      if (status === "failed") this.held.set(root.name, "Failed");
+      if (status === "skipped") this.held.set(root.name, `Not applied, because ${reason}`);
+      else if (hasChanges(root)) this.begun.add(root.name);
     }
-    return roots.filter(({ name }) => this.#outcomes.get(name)?.status === "waiting");
   }
 
   async #approveOrBlockRoot(root: RootPlan, affected: AffectedPlan): Promise<void> {

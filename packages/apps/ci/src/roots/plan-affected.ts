@@ -93,7 +93,7 @@ export async function initAndPlanRoots(
   run: RecordingRun,
 ): Promise<AffectedPlan | undefined> {
   const isDriftCheck = purpose === "drift";
-  const { names, removed, unread = [], unlinked = [] } = affected;
+  const { names, unread = [], unlinked = [] } = affected;
   job.say(
     `Planning ${names.length} of ${rootNamesInWorkingDirectory(set).length} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`,
   );
@@ -108,13 +108,16 @@ export async function initAndPlanRoots(
     ? selectRootsWithoutErrors(ready, names, run)
     : run.errors.size === 0 && selectRoots(ready, { names }, run));
   if (!linked) return undefined;
-  const replan: AffectedPlan["replan"] = async (selected, applied) => {
+  // Only the first plan reports the removed roots. A later one would say that those of other rounds are left as they are.
+  const replan = async (selected: readonly string[], earlier: readonly RootPlan[], removed: readonly string[] = []) => {
+    // Leave out the roots that have only waited, so that their next plans keep the notes about abandoned states.
+    const applied = earlier.filter(({ content }) => content !== undefined);
     const plan = await planRoots({ ...linked, selected, removed, unlinked }, { policies, applied }, run);
     await checkMissingFiles(missing, roots, plan.roots);
     if (!isDriftCheck) await checkStatesOutliveJob(job, plan);
     return plan;
   };
-  const first = await replan(linked.selected, []);
+  const first = await replan(linked.selected, [], affected.removed);
   const rootNamed = (name: string): Root => {
     const root = set.roots.get(name);
     invariant(root !== undefined, "a planned root is in the set");
