@@ -1,11 +1,11 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { usesWholeOutputs } from "@landform/repository/states";
 import { moveObjectsBetweenStates } from "../moves/transfer-objects.js";
 import type { RootsRun } from "../root.js";
 import { hasChanges, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { outputsOfPlan } from "../units/unit-runs.js";
 import { appliedOutputs, applyRoot, hasStopped, type RootOutcome } from "./apply-root.js";
 import { walkRoots } from "./walk-roots.js";
-import { usesWholeOutputs } from "./whole-outputs.js";
 
 /** A progress event: a root with changes has started or finished its apply. The counts cover the current round. */
 export interface RootsProgress {

@@ -1,1 +1,0 @@
-export { usesWholeOutputs } from "@landform/repository/states";
