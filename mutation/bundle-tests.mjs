@@ -27,7 +27,7 @@ const sources = {
       loader: "ts",
       contents: sourceOf(file)
         .replace(/(?<!["'`]|\$\{)\bimport\.meta\.url/g, JSON.stringify(pathToFileURL(file).href))
-        .replace(/(?<!["'`])\bimport\.meta\.dirname/g, JSON.stringify(path.dirname(file))),
+        .replace(/(?<!["'`])\bimport\.meta\.dirname(?!\.")/g, JSON.stringify(path.dirname(file))),
     }));
   },
 };
