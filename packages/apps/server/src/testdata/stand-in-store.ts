@@ -1,0 +1,52 @@
+import { isDeepStrictEqual } from "node:util";
+import { invariant } from "@landform/diagnostics";
+import type { Store } from "../database/database.js";
+import { buildQueries } from "../database/queries.js";
+import { Keyring } from "../security/keyring.js";
+
+type Row = Record<string, unknown>;
+
+export const keys = new Keyring("1".repeat(64));
+
+/**
+ * A store without PostgreSQL, for rules that only look up a few rows. It runs a `select` or an `update` on the rows of
+ * the table after the last `from`, and throws for a condition that it does not know. It evaluates no join and no
+ * subquery, so give a row their columns too.
+ */
+export function standInStore(tables: Readonly<Record<string, readonly Row[]>>): Store {
+  const query = buildQueries(async (text, values) => {
+    const [, table = "", rest = ""] = /^(?:update|.* from) "(\w+)"(.*?)(?: order by .*)?$/s.exec(text) ?? [];
+    const [changes = "", conditions = ""] = rest.split(" where ");
+    const rows = (tables[camelCase(table)] ?? []).filter((row) =>
+      conditions.split(" and ").every((condition) => holds(condition, row, values)),
+    );
+    for (const [, column = "", index] of text.startsWith("update") ? changes.matchAll(/"(\w+)" = \$(\d+)/g) : [])
+      for (const row of rows) row[camelCase(column)] = values[Number(index) - 1];
+    return { command: "SELECT", rowCount: rows.length, rows, oid: 0, fields: [] };
+  });
+  return { keys, query };
+}
+
+function holds(condition: string, row: Row, values: readonly unknown[]): boolean {
+  const [, column = "", test = ""] = /^(?:"\w+"\.)?"(\w+)" (.*)$/.exec(condition) ?? [];
+  const cell = row[camelCase(column)] ?? null;
+  const value = values[Number(/\$(\d+)/.exec(test)?.[1]) - 1];
+  switch (test.replace(/\$\d+/, "?")) {
+    case "= ?":
+      return cell !== null && isDeepStrictEqual(cell, value);
+    case "= any(?)":
+      return Array.isArray(value) && value.includes(cell);
+    case "is null":
+      return cell === null;
+    case "> now()":
+      return Number(cell) > Date.now();
+    case "< now() - make_interval(secs => ?)":
+      return Number(cell) < Date.now() - Number(value) * 1000;
+    default:
+      invariant(false, `the stand-in store knows the condition ${condition}`);
+  }
+}
+
+function camelCase(name: string): string {
+  return name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+}
