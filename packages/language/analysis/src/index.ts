@@ -50,6 +50,13 @@ export {
   nestedType,
 } from "./syntax.js";
 export { environmentInputs, environmentValues, parsePassedText } from "./values/environment-values.js";
-export { collectInstances, elementsOf, type Instance, type Names, noNames } from "./values/instances.js";
+export {
+  collectInstances,
+  elementsOf,
+  type Instance,
+  instanceKeyFor,
+  type Names,
+  noNames,
+} from "./values/instances.js";
 export { ModuleValues, type ResourceValue } from "./values/module-values.js";
 export { automaticFiles, fileInputs, variablesIn } from "./values/variable-files.js";

@@ -107,4 +107,3 @@ export {
   type TestRunOptions,
 } from "./tests/test-file.js";
 export type { VariableConfig, VariableParsing } from "./variable.js";
-export { variableValue } from "./variable-value.js";

@@ -3,12 +3,13 @@ export type { ApplyGuard, GuardedStep } from "./apply-guard.js";
 export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
 export { rangeAtPath } from "./evaluate/range-at-path.js";
-export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
+export { createExplainer, type Explainer } from "./explanation/explain-plan.js";
 export { foldObjectErrors } from "./explanation/fold-object-errors.js";
 export { noProgressErrors } from "./explanation/no-progress.js";
 export { suggestsMoves } from "./explanation/suggests-moves.js";
 export { findTiedChanges, type TiedChanges } from "./explanation/tied-changes.js";
 export { unconfiguredDeletions, unconfiguredDeletionWarning } from "./explanation/unconfigured-deletions.js";
+export type { ExplainInput } from "./explanation/values-of-plan.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {
   ApplyRequest,

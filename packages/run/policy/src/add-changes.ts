@@ -4,15 +4,15 @@ import {
   formatModuleInstance,
   formatProvider,
   formatResource,
-  moduleOf,
 } from "@landform/addrs";
+import type { ModuleValues } from "@landform/analysis";
 import type { ResourceConfig } from "@landform/config";
 import { isRecord } from "@landform/diagnostics";
 import { builtinProvisionerSchema, provisioningRemovalOf, removedBlocks } from "@landform/engine";
 import { formatPreviousAddress, hasEffect, isMove, type ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import { actionList } from "./action-list.js";
-import { type EarlyValues, nearestModule } from "./early-values.js";
+import { blockValue } from "./block-values.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import { plannedReads } from "./planned-reads.js";
 import type { PolicyChange, PolicyProvisioner, PolicyResource } from "./policy.js";
@@ -22,7 +22,7 @@ import { SchemaFamily } from "./schema-family.js";
 import { blockAddress } from "./tools/find-address.js";
 
 /** Add the plan's `changes`, `resources` and `dataSources`, with their provisioners. */
-export function addChanges(input: PolicyInput, subject: PlanToCheck, root: EarlyValues): void {
+export function addChanges(input: PolicyInput, subject: PlanToCheck, root: ModuleValues): void {
   const removed = removedBlocks(subject.root, subject.dialect);
   const family = resourceFamily(subject);
   const reads = new Set(plannedReads(subject));
@@ -31,13 +31,16 @@ export function addChanges(input: PolicyInput, subject: PlanToCheck, root: Early
     const isManaged = resource.mode === "managed";
     // Dropping a data source from the state deletes nothing.
     if (!isManaged && each.change.action === "delete") continue;
-    const { values, isExact } = nearestModule(root, moduleOf(module));
+    const values = root.at(module);
+    const isExact = values.address.length === module.length;
     const { managedResources, dataResources } = values.node.module;
     const block = isExact ? (isManaged ? managedResources : dataResources).get(formatResource(resource)) : undefined;
     // The state may still have a data source that the configuration has lost.
     if (block === undefined && reads.has(each)) continue;
     const declaring = block ?? provisioningRemovalOf(removed, configResourceOf(each.address), subject.dialect);
-    const provisioners = (declaring?.provisioners ?? []).map((config) => provisioner(input, each, config, values));
+    const provisioners = (declaring?.provisioners ?? []).map((config) =>
+      provisioner(input, each, config, values, block),
+    );
     const change = policyChange(input, each, { schema: schemaOf(subject, each), family, provisioners });
     const range = (block ?? values.node.call)?.range;
     if (each.address.key !== undefined) input.blockRanges.set(blockAddress(change), range);
@@ -114,7 +117,8 @@ function provisioner(
   input: PolicyInput,
   { address: instance, deposedKey = "" }: ResourceInstanceChange,
   config: ResourceConfig["provisioners"][number],
-  values: EarlyValues,
+  values: ModuleValues,
+  block: ResourceConfig | undefined,
 ): PolicyProvisioner {
   const { type, when, onFailure, body } = config;
   const address = formatAbsResourceInstance(instance);
@@ -124,7 +128,7 @@ function provisioner(
     address,
     schema,
     owner: type,
-    planned: () => values.body(body, schema, instance.key),
+    planned: () => blockValue(body, schema, values, values.namesAt(block, instance.key)),
     mayChange: true,
     isExpected: (path) => builtinProvisioners.has(path),
   });

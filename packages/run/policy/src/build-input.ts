@@ -7,14 +7,14 @@ import {
   formatProvider,
   impliedProvider,
   isBuiltInProvider,
-  moduleOf,
 } from "@landform/addrs";
+import type { ModuleValues } from "@landform/analysis";
 import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import { type BlockSchema, emptyValue } from "@landform/schema";
 import { actionList } from "./action-list.js";
 import { addChanges, objectOrNull } from "./add-changes.js";
-import { EarlyValues, nearestModule } from "./early-values.js";
+import { blockValue, rootValues } from "./block-values.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import { keyOf, PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
@@ -24,7 +24,7 @@ import { SchemaFamily } from "./schema-family.js";
 export function buildInput(subject: PlanToCheck): PolicyInput {
   const { plan, root, providers } = subject;
   const input = new PolicyInput();
-  const values = new EarlyValues(subject);
+  const values = rootValues(subject);
   addChanges(input, subject, values);
   addOutputs(input, subject);
   addInvocations(input, subject, values);
@@ -64,7 +64,7 @@ function addOutputs(input: PolicyInput, { plan, root }: PlanToCheck): void {
   }
 }
 
-function addInvocations(input: PolicyInput, { plan, providers, schemasOf }: PlanToCheck, root: EarlyValues): void {
+function addInvocations(input: PolicyInput, { plan, providers, schemasOf }: PlanToCheck, root: ModuleValues): void {
   const family = new SchemaFamily(() =>
     providers.flatMap(({ actions }) => Array.from(actions.keys(), (type) => actions.get(type)?.block)),
   );
@@ -86,7 +86,7 @@ function addInvocations(input: PolicyInput, { plan, providers, schemasOf }: Plan
         return objectOrNull(slot.read());
       },
     });
-    const { node } = nearestModule(root, moduleOf(module)).values;
+    const { node } = root.at(module);
     const block = node.module.actions.get(formatAction(action)) ?? node.call;
     input.add(address, block?.range, ({ invocations }) => invocations.push(invocation));
   }
@@ -96,7 +96,7 @@ function addInvocations(input: PolicyInput, { plan, providers, schemasOf }: Plan
 const credential = /secret|password|token|credentials|(?:^|_)key$/;
 
 /** Add a module's `provider` and `module` blocks, and those of the modules that it calls. */
-function addModule(input: PolicyInput, subject: PlanToCheck, values: EarlyValues, family: SchemaFamily): void {
+function addModule(input: PolicyInput, subject: PlanToCheck, values: ModuleValues, family: SchemaFamily): void {
   const { path, module } = values.node;
   for (const { name, alias, body, range } of module.providerConfigs.values()) {
     const provider = module.configuredProviders.get(name) ?? impliedProvider(name, subject.dialect.registryHost);
@@ -106,16 +106,16 @@ function addModule(input: PolicyInput, subject: PlanToCheck, values: EarlyValues
       name,
       range,
       family,
-      planned: (schema) => values.body(body, schema),
+      planned: (schema) => blockValue(body, schema, values),
     });
   }
   for (const { name, source, versionConstraint, range } of module.moduleCalls.values()) {
-    const child = values.children.get(name);
+    const child = values.node.children.get(name);
     const address = formatModule([...path, name]);
-    const versions = { versionConstraint: versionConstraint?.constraint, version: child?.node.version };
+    const versions = { versionConstraint: versionConstraint?.constraint, version: child?.version };
     const item = input.item("A module", { address, name, source, ...versions });
     input.add(address, range, ({ modules }) => modules.push(item));
-    if (child !== undefined) addModule(input, subject, child, family);
+    if (child !== undefined) addModule(input, subject, values.at([{ name, key: undefined }]), family);
   }
 }
 

@@ -110,6 +110,31 @@ it.each([
   expect(await outcome([reading(read)])).toBe(`warning ${JSON.stringify(want)}`);
 });
 
+it.each([
+  ["each.value", "prod-1"],
+  ["module.inner.plain", "k"],
+  ["path.module", "n"],
+  ["module.inner.hidden", "(sensitive value)"],
+  ["path.cwd", "(known after apply)"],
+  ["var.passing", "(known after apply)"],
+  ["terraform_data.other.id", "(known after apply)"],
+])("shows a provisioner's %s as %s", async (expression, want) => {
+  const moreFiles = {
+    "n.tf": `variable "passing" {\ndefault = "a"\nephemeral = true\n}
+      module "n" {\nsource = "./n"\nfor_each = { k = local.region }\nwords = { (each.key) = each.value }\npassing = var.passing\n}`,
+    "n/main.tf": `variable "words" {}\nvariable "passing" { ephemeral = true }\nresource "terraform_data" "other" {}
+      module "inner" {\nsource = "./inner"\nword = keys(var.words)[0]\n}
+      resource "terraform_data" "c" {\nfor_each = var.words\nprovisioner "local-exec" {\ncommand = ${expression}\nworking_dir = "."\n}\n}`,
+    "n/inner/main.tf": `variable "word" {}\noutput "plain" { value = var.word }
+      output "hidden" {\nvalue = "\${var.word}-7f3a91c2"\nsensitive = true\n}`,
+  };
+  const policy = reading(({ changes }) => {
+    const { command, working_dir } = changes.find(({ name }) => name === "c").provisioners[0].config;
+    return [command, working_dir];
+  });
+  expect(await outcome([policy], moreFiles)).toBe(`warning ${JSON.stringify([want, "."])}`);
+});
+
 it("keeps types and addresses that have the text of a secret", async () => {
   const secret = { "secret.tf": 'variable "s" {\ndefault = "data"\nsensitive = true\n}' };
   const policy = reading(({ variables }, _, b) => `${b.type} ${b.type}.${b.name} ${b.address} my_${variables.s}`);

@@ -1,3 +1,4 @@
+import type { InstanceKey } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import {
   asList,
@@ -6,6 +7,7 @@ import {
   asString,
   convert,
   dynamicNull,
+  dynamicUnknown,
   hasMark,
   intValue,
   isConversionError,
@@ -41,10 +43,7 @@ export function countedInstances(count: Value): readonly Instance[] | undefined 
   const length =
     isConversionError(converted) || converted.kind !== "known" ? undefined : toSafeInteger(asNumber(converted));
   if (length === undefined || length > mostInstances) return undefined;
-  return Array.from({ length }, (_, index) => ({
-    key: String(index),
-    names: new Map([["count", objectValue({ index: intValue(index) })]]),
-  }));
+  return Array.from({ length }, (_, index) => ({ key: String(index), names: namesOfKey(index) }));
 }
 
 /** Undefined unless `forEach` is a known map or set whose keys may be shown. */
@@ -55,6 +54,19 @@ export function keyedInstances(forEach: Value): readonly Instance[] | undefined 
     ...(key.kind === "known" && key.type.kind === "string" && { key: asString(withoutMarks(key).value) }),
     names: new Map([["each", objectValue({ key, value })]]),
   }));
+}
+
+/** What its key alone says about an instance. In a set, `each.value` is the key too. */
+export function namesOfKey(key: InstanceKey, forEach?: Value): Names {
+  if (key === undefined) return noNames;
+  if (typeof key === "number") return new Map([["count", objectValue({ index: intValue(key) })]]);
+  const value = forEach?.type.kind === "set" ? stringValue(key) : dynamicUnknown;
+  return new Map([["each", objectValue({ key: stringValue(key), value })]]);
+}
+
+/** The key of an `Instance` as an address has it. */
+export function instanceKeyFor({ count }: Pick<ResourceConfig, "count">, key: string | undefined): InstanceKey {
+  return count && key !== undefined ? Number(key) : key;
 }
 
 /** The keys and elements that a `for` expression would visit, with its marks. Undefined unless it is a known collection. */

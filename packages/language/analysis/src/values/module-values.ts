@@ -1,3 +1,4 @@
+import { childModuleInstance, type InstanceKey, type ModuleInstance } from "@landform/addrs";
 import {
   convertToConstraint,
   type LocalConfig,
@@ -11,6 +12,7 @@ import {
   withProgramFunctions,
 } from "@landform/config";
 import {
+  bool,
   type CtyFunction,
   dynamic,
   dynamicUnknown,
@@ -20,10 +22,19 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import type { Body, Expression, FunctionTable, TraversalStep } from "@landform/hcl";
+import { type Diagnostic, DiagnosticList, memoize } from "@landform/diagnostics";
+import type { Body, Expression, FunctionTable, Scope, TraversalStep } from "@landform/hcl";
 import { argumentOf } from "../syntax.js";
-import { collectInstances, countedInstances, type Instance, keyedInstances, type Names, noNames } from "./instances.js";
+import {
+  collectInstances,
+  countedInstances,
+  type Instance,
+  instanceKeyFor,
+  keyedInstances,
+  type Names,
+  namesOfKey,
+  noNames,
+} from "./instances.js";
 
 /** One instance of a module call. */
 interface Child extends Instance {
@@ -41,40 +52,51 @@ export type ResourceValue = (
 const unknownInstances: ResourceValue = (values, block) =>
   collectInstances(block, values.instancesOf(block), () => dynamicUnknown);
 
+/** A longer chain of variables, outputs and module calls is unknown, so that it cannot overflow the stack. */
+const maxDepth = 150;
+
 /**
  * The values of one module instance before planning: its variables, its local values and the outputs of the modules that
  * it calls, with their marks. Whatever needs a provider, or has an error, is unknown. Each value is computed once, on demand.
  */
 export class ModuleValues {
   readonly node: ModuleNode;
+  readonly address: ModuleInstance;
   readonly #surroundings: StaticSurroundings;
   readonly #input: (name: string) => Value | undefined;
   readonly #resourceValue: ResourceValue;
   readonly #evaluator: ModuleEvaluator;
   readonly #computed = new Map<string, Value>();
   readonly #instances = new Map<ResourceConfig | ModuleCall, readonly Instance[]>();
-  readonly #children = new Map<Instance, Child>();
+  readonly #children = new Map<ModuleNode, Map<InstanceKey, ModuleValues>>();
+  readonly #evaluateOnce = memoize((expression: Expression) => this.evaluate(expression));
+  /** How many values are being computed, in all modules of the tree. */
+  readonly #pending: { depth: number };
 
-  /** `input` gives the value of a variable, or undefined if it takes its default. */
+  /** `input` gives the value of a variable, or undefined if it takes its default. A root module has no `caller`. */
   constructor(
     node: ModuleNode,
     surroundings: StaticSurroundings,
     input: (name: string) => Value | undefined,
     resourceValue = unknownInstances,
+    caller?: { readonly values: ModuleValues; readonly childAddress: ModuleInstance },
   ) {
     const { path, module } = node;
     const functions = surroundings.functions && withProgramFunctions(surroundings.functions, module.program);
     this.node = node;
+    this.address = caller?.childAddress ?? [];
+    this.#pending = caller ? caller.values.#pending : { depth: 0 };
     this.#surroundings = surroundings;
     this.#input = input;
     this.#resourceValue = resourceValue;
     this.#evaluator = new ModuleEvaluator(
       { path, directory: module.directory, variables: module.variables, locals: module.locals },
-      { ...surroundings, ...(functions && { functions: withProviderFunctions(functions) }) },
+      { ...surroundings, ...(functions && { functions: withEngineFunctions(functions) }) },
       {
         variable: (name) => this.variable(name),
         call: (name, steps) => this.#call(name, steps),
         resource: (address, steps) => this.#resource(address, steps),
+        applying: unknownValue(bool),
         ignoresLocalErrors: true,
       },
     );
@@ -82,6 +104,11 @@ export class ModuleValues {
 
   evaluate(expression: Expression, names: Names = noNames): Value {
     return this.#evaluator.evaluate(expression, new DiagnosticList(), names) ?? dynamicUnknown;
+  }
+
+  /** For callers that evaluate or decode by themselves. */
+  scope(names: Names = noNames): Scope {
+    return { variables: names, parent: this.#evaluator.scope };
   }
 
   /** The errors that make `expression` unknown. Those of the local values that it refers to are not among them. */
@@ -131,26 +158,48 @@ export class ModuleValues {
       const { count, forEach } = block;
       // A `count` or `for_each` that refers to its own block finds this unknown instance.
       this.#instances.set(block, [{ names: noNames }]);
-      const known = count ? countedInstances(this.evaluate(count)) : forEach && keyedInstances(this.evaluate(forEach));
+      const known = count
+        ? countedInstances(this.evaluate(count))
+        : forEach && keyedInstances(this.#evaluateOnce(forEach));
       if (known) this.#instances.set(block, known);
       else if (this.#isEnabled(block) === false) this.#instances.set(block, []);
     }
     return this.#instances.get(block) ?? [];
   }
 
+  /** The `count` or `each` of the instance with `key`. A plan also has instances that are gone, or not known here. */
+  namesAt(block: ResourceConfig | ModuleCall | undefined, key: InstanceKey): Names {
+    const instance = block && byKey(this.instancesOf(block)).get(key?.toString());
+    return instance?.names ?? namesOfKey(key, block?.forEach && this.#evaluateOnce(block.forEach));
+  }
+
   /** The instances of a module that this one calls. */
   childrenAt(node: ModuleNode): readonly Child[] {
     const { call } = node;
     if (call === undefined) return [];
-    return this.instancesOf(call).map((instance) => {
-      const input = (name: string): Value | undefined => this.argument(call.body, name, instance.names);
-      const child = this.#children.get(instance) ?? {
-        values: new ModuleValues(node, this.#surroundings, input, this.#resourceValue),
-        ...instance,
-      };
-      this.#children.set(instance, child);
-      return child;
-    });
+    return this.instancesOf(call).map((instance) => ({
+      values: this.#child(node, call, instanceKeyFor(call, instance.key)),
+      ...instance,
+    }));
+  }
+
+  /** The module instance at a path below this one, with any keys. If a call has been removed, the module that had it. */
+  at([step, ...rest]: ModuleInstance): ModuleValues {
+    const node = step && this.node.children.get(step.name);
+    return node?.call ? this.#child(node, node.call, step?.key).at(rest) : this;
+  }
+
+  #child(node: ModuleNode, call: ModuleCall, key: InstanceKey): ModuleValues {
+    const instances = this.#children.get(node) ?? new Map<InstanceKey, ModuleValues>();
+    const input = (name: string): Value | undefined => this.argument(call.body, name, this.namesAt(call, key));
+    const child =
+      instances.get(key) ??
+      new ModuleValues(node, this.#surroundings, input, this.#resourceValue, {
+        values: this,
+        childAddress: childModuleInstance(this.address, call.name, key),
+      });
+    this.#children.set(node, instances.set(key, child));
+    return child;
   }
 
   /** Undefined if it is not known. */
@@ -184,14 +233,18 @@ export class ModuleValues {
   }
 
   #once(key: string, compute: () => Value | undefined): Value {
-    if (!this.#computed.has(key)) {
+    if (!this.#computed.has(key) && this.#pending.depth < maxDepth) {
       // A value that refers to itself finds this.
       this.#computed.set(key, dynamicUnknown);
+      this.#pending.depth++;
       this.#computed.set(key, compute() ?? dynamicUnknown);
+      this.#pending.depth--;
     }
     return this.#computed.get(key) ?? dynamicUnknown;
   }
 }
+
+const byKey = memoize((instances: readonly Instance[]) => new Map(instances.map((each) => [each.key, each])));
 
 /** The attribute that `steps` read of an instance of the block. */
 function attributeRead({ count, forEach }: ResourceConfig | ModuleCall, steps: readonly TraversalStep[]) {
@@ -199,8 +252,8 @@ function attributeRead({ count, forEach }: ResourceConfig | ModuleCall, steps: r
   return step?.kind === "attribute" ? step.name : undefined;
 }
 
-/** A call of a provider's function is unknown. As an error, it would make `try` take its fallback. */
-function withProviderFunctions(table: FunctionTable): FunctionTable {
+/** Only the engine can call a provider's function or `compute`. As an error, a call would make `try` take its fallback. */
+function withEngineFunctions(table: FunctionTable): FunctionTable {
   const unknownFunction: CtyFunction = {
     description: "",
     parameters: [],
@@ -209,7 +262,8 @@ function withProviderFunctions(table: FunctionTable): FunctionTable {
     call: () => dynamicUnknown,
   };
   return {
-    get: (name) => table.get(name) ?? (name.startsWith("provider::") ? unknownFunction : undefined),
+    get: (name) =>
+      table.get(name) ?? (name.startsWith("provider::") || name === "landform::compute" ? unknownFunction : undefined),
     names: () => table.names(),
   };
 }

@@ -25,6 +25,8 @@ export interface EvaluatorRules {
   readonly local?: (local: LocalConfig, diags: DiagnosticSink) => Value | undefined;
   /** Why a local value cannot be evaluated inside those that are `pending`, if there is a reason. */
   readonly localProblem?: (name: string, range: SourceRange, pending: readonly string[]) => Diagnostic | undefined;
+  /** The value of `terraform.applying`. Without it, there is no such attribute. */
+  readonly applying?: Value;
   /** The error for an attribute that `path` or `terraform` lacks. */
   readonly missingAttribute?: (root: string, name: string, range: SourceRange) => Diagnostic;
 }
@@ -48,9 +50,10 @@ export class ModuleEvaluator {
     const path = objectValue({
       module: stringValue(directoryFromRoot(rootDirectory, module.directory)),
       root: stringValue("."),
-      cwd: stringValue(workingDirectory),
+      cwd: stringOrUnknown(workingDirectory),
     });
-    const program = objectValue({ workspace: workspace === undefined ? unknownValue(string) : stringValue(workspace) });
+    const { applying } = rules;
+    const program = objectValue({ workspace: stringOrUnknown(workspace), ...(applying && { applying }) });
     this.#module = module;
     this.#rules = rules;
     this.#builtIns = new Map(Object.entries({ path, terraform: program, [dialect.name]: program }));
@@ -141,6 +144,10 @@ export class ModuleEvaluator {
     const detail = "These local values need each other, so none can be evaluated. Remove a reference between them.";
     return { severity: "error", summary: `Cycle: ${members.join(", ")}`, detail, related };
   }
+}
+
+function stringOrUnknown(text: string | undefined): Value {
+  return text === undefined ? unknownValue(string) : stringValue(text);
 }
 
 /** Keeps the recursion well inside the stack. */

@@ -21,7 +21,8 @@ export interface StaticSurroundings extends Pick<DecodeContext, "dialect"> {
   /** Undefined if it is not known. */
   readonly workspace: string | undefined;
   readonly rootDirectory: string;
-  readonly workingDirectory: string;
+  /** Undefined if it is not known. */
+  readonly workingDirectory: string | undefined;
   readonly functions?: FunctionTable;
 }
 

@@ -51,7 +51,7 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly rootInputs?: (variable: VariableConfig, diags: DiagnosticSink) => Value | undefined;
   readonly workspace?: string | undefined;
   /** For `path.cwd`. */
-  readonly workingDirectory?: string;
+  readonly workingDirectory?: string | undefined;
   /** For expressions that are evaluated while loading. */
   readonly functions?: FunctionTable;
 }

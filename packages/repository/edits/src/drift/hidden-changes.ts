@@ -2,13 +2,14 @@
 // This file compares the known values from which such arguments are computed.
 
 import { childModuleInstance, formatAbsResourceInstance, type ModuleInstance } from "@landform/addrs";
+import { instanceKeyFor } from "@landform/analysis";
 import { isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
 import { addToGroup } from "@landform/diagnostics";
 import type { SchemaCatalog } from "@landform/project";
 import { digest } from "../proof/fingerprint.js";
 import type { Planned } from "../proof/planned.js";
 import { HiddenInputs } from "./trace/hidden-inputs.js";
-import { instanceKeyFor, ModuleFrame } from "./trace/module-frame.js";
+import { ModuleFrame } from "./trace/module-frame.js";
 
 export interface HiddenChanges {
   readonly objects: readonly string[];

@@ -354,6 +354,28 @@ error_message = "Equal."
   });
 
   it.each([
+    { condition: `test_object.a["k"].name == "a"`, want: "var.yes 1" },
+    { condition: "length(test_object.a) == 1", want: "var.yes 1" },
+    { condition: `module.m["k"].given == "x"`, want: "var.yes 1" },
+    { condition: `path.module == "."`, want: "var.yes 1" },
+    { condition: `path.cwd != ""`, want: "var.yes 1, var.no 2" },
+    { condition: `nonsensitive(var.secret) == "s"`, want: "var.yes 1, var.no 2" },
+    { condition: `module.m["k"].hidden == "x"`, want: "var.yes 1, var.no 2" },
+    { condition: "length(test_object.a) == 1", options: { targets: ["test_object.a"] }, want: "var.yes 1, var.no 2" },
+  ])("follows $want after $condition", async ({ condition, options, want }) => {
+    const files = {
+      "main.tf": `variable "yes" { default = 1 }\nvariable "no" { default = 2 }
+        variable "secret" {\ndefault = "s"\nsensitive = true\n}
+        ${object("a", `for_each = toset([nonsensitive(sensitive("k"))])`)}
+        module "m" {\nsource = "./m"\nfor_each = { k = "x" }\nin = each.value\n}
+        output "o" {\nvalue = ${condition} ? var.yes : var.no\nsensitive = true\n}`,
+      "m/main.tf": `variable "in" {}\noutput "given" { value = var.in }\noutput "hidden" {\nvalue = var.in\nsensitive = true\n}`,
+    };
+    const text = await explained(undefined, files, options);
+    expect(text.match(/var\.(?:yes|no) \d/g)?.join(", ")).toBe(want);
+  });
+
+  it.each([
     { name: "a long chain of operators", value: `var.v${" + 1".repeat(10_000)}` },
     { name: "nested for expressions", value: `${"[for x in ".repeat(20)}[var.v]${" : x + x + x]".repeat(20)}` },
     {

@@ -1,5 +1,7 @@
 import { childModuleInstance, configResourceOf } from "@landform/addrs";
+import type { Instance } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
+import { memoize } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import {
   type Action,
@@ -26,13 +28,8 @@ import { type OriginInput, traceExpression } from "./find-origins.js";
 import { indexMoves, type MoveIndex, moveCauses } from "./move-causes.js";
 import { leadsToChange, pendingDependencies, readObstacles } from "./pending-dependencies.js";
 import { PlannedChanges } from "./planned-changes.js";
-import { PlannedValues, type PlannedValuesInput } from "./planned-values.js";
 import { ruleCauses } from "./rule-causes.js";
-
-/** What a plan was made from. It can be one that was read from a file, whichever program wrote it. */
-export interface ExplainInput extends PlannedValuesInput {
-  readonly config: ModuleNode;
-}
+import { type ExplainInput, valuesOfPlan } from "./values-of-plan.js";
 
 /** Tells why a plan has one of its changes. */
 export interface Explainer {
@@ -46,7 +43,7 @@ export function createExplainer(input: ExplainInput): Explainer {
   const { plan, config, schemas, dialect } = input;
   const { lifecycleRules: rules = [] } = plan;
   const sources = new ReferenceSources(config, schemas);
-  const values = new PlannedValues(input, sources);
+  const values = valuesOfPlan(input, sources);
   const origins: OriginInput = {
     plan,
     sources,
@@ -207,8 +204,16 @@ function writtenRepetition(place: ExpressionContext, input: OriginInput): Writte
   const expression = count ?? forEach ?? (call ?? block?.lifecycle)?.enabled;
   const selector: Selector = forEach === undefined ? [] : [place.key ?? anyKey, existence];
   const instance = () => {
-    const keys = input.values.instanceKeys(place);
+    const repeated = call ?? block;
+    const instances = repeated?.forEach && input.values.at(place.module).instancesOf(repeated);
+    const keys = instances && keysOf(instances).keys;
     return keys && typeof place.key === "string" ? { key: place.key, keys } : undefined;
   };
   return expression && traceExpression({ expression, selector }, place, { instance, ...input });
 }
+
+/** `keys` is absent unless all are known. */
+const keysOf = memoize((instances: readonly Instance[]): { readonly keys?: ReadonlySet<string> } => {
+  const keys = new Set(instances.flatMap(({ key }) => key ?? []));
+  return keys.size === instances.length ? { keys } : {};
+});

@@ -7,8 +7,9 @@ import {
   type Referenceable,
   type Resource,
 } from "@landform/addrs";
+import type { ModuleValues } from "@landform/analysis";
 import type { VariableConfig } from "@landform/config";
-import type { Type } from "@landform/cty";
+import { dynamicUnknown, type Type, type Value } from "@landform/cty";
 import { type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
 import type { Action, Origin, Plan, Written } from "@landform/plan";
 import { type Part, partAt } from "../evaluate/part-at.js";
@@ -22,7 +23,6 @@ import { outcomeOf } from "./evaluations.js";
 import { type UseContext, usesIn } from "./find-uses.js";
 import { addsNothing, hasNewValue, lacksRemovedEntry, replacesValue, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
-import type { PlannedValues } from "./planned-values.js";
 import { withProgramOrigins } from "./program-origins.js";
 import { type FileUse, isPartial, type Precedence, type ReferenceUse, type Use, useOf } from "./use.js";
 import { type NestedArgument, namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
@@ -30,13 +30,15 @@ import { type NestedArgument, namesInSchema, usesInBlocks } from "./uses-in-bloc
 export interface OriginInput extends DataInput {
   readonly sources: ReferenceSources;
   readonly changes: PlannedChanges;
-  readonly values: PlannedValues;
+  /** Of the root module. */
+  readonly values: ModuleValues;
   readonly schemas: SchemaSource;
   readonly plan: Plan;
 }
 
 export function contextAt(place: ExpressionContext, { values }: OriginInput): UseContext {
-  return { evaluations: [values.scopeAt(place)], bindings: new Map() };
+  const module = values.at(place.module);
+  return { evaluations: [module.scope(module.namesAt(place.call ?? place.block, place.key))], bindings: new Map() };
 }
 
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
@@ -158,7 +160,7 @@ function subjectOrigins(
   const { node, module } = place;
   const judged = (root: "var" | "local" | "each", key: string, origins: readonly Origin[]): readonly Origin[] => {
     if (origins.length === 0) return origins;
-    const value = trace.values.named(root, key, place);
+    const value = namedValue(root, key, place, trace.values.at(module));
     if (root === "var") trace.data?.variables.set(name, selected(value, selector));
     if (addsNothing(value, selector, trace.compared)) return origins.map((origin) => ({ ...origin, role: "none" }));
     // Every operand of `merge` lacks a removed entry. Only a module's caller is a likelier place than the expression itself.
@@ -194,6 +196,20 @@ function subjectOrigins(
     default:
       return [];
   }
+}
+
+/** The value of `ROOT.NAME`, such as `var.size`. */
+function namedValue(
+  root: "var" | "local" | "each",
+  name: string,
+  place: ExpressionContext,
+  module: ModuleValues,
+): Value {
+  if (root === "var") return module.variable(name);
+  if (root === "each")
+    return selected(module.namesAt(place.call ?? place.block, place.key).get("each"), [name]) ?? dynamicUnknown;
+  const local = module.node.module.locals.get(name);
+  return local ? module.local(local) : dynamicUnknown;
 }
 
 function definedBy(
@@ -254,7 +270,7 @@ function settingOf(
       ...(source && { setBy: sourceOfPart(source, selector) }),
     };
   }
-  const isNew = showsAsNew(values.named("var", name, place), selector, compared);
+  const isNew = showsAsNew(values.at(place.module).variable(name), selector, compared);
   const role = isNew ? "input" : isRoot ? "default" : "moduleDefault";
   return { role, setBy: { kind: "default" }, ...(replacesValue(compared) && { isFallback: true }) };
 }

@@ -6,7 +6,7 @@ import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { isConfigVertex, type ResourceVertex } from "../graph/vertex.js";
 import { Schemas } from "../providers/schemas.js";
 import { ChangedBlocks } from "../walk/conditional/changed-blocks.js";
-import type { ExplainInput } from "./explain-plan.js";
+import type { ExplainInput } from "./values-of-plan.js";
 
 /** The addresses of the changes that would have another result if a new plan took over in the middle of the apply. */
 export interface TiedChanges {

@@ -1,11 +1,12 @@
+import { formatAbsResource, formatAbsResourceInstance, type InstanceKey, type ModuleInstance } from "@landform/addrs";
 import {
-  childModuleInstance,
-  formatAbsResource,
-  formatAbsResourceInstance,
-  type InstanceKey,
-  type ModuleInstance,
-} from "@landform/addrs";
-import { argumentOf, collectInstances, type Instance, ModuleValues, type Names } from "@landform/analysis";
+  argumentOf,
+  collectInstances,
+  type Instance,
+  instanceKeyFor,
+  ModuleValues,
+  type Names,
+} from "@landform/analysis";
 import type { ModuleCall, ResourceConfig, VariableConfig } from "@landform/config";
 import { dynamicUnknown, type Value, withoutMarksDeep } from "@landform/cty";
 import { memoize, type SourceRange } from "@landform/diagnostics";
@@ -51,15 +52,13 @@ export class ModuleFrame implements Frame {
   readonly directory: string;
   readonly values: ModuleValues;
   readonly #tree: PlannedTree;
-  readonly #address: ModuleInstance;
   readonly #caller: ModuleFrame | undefined;
   readonly #children = new Map<ModuleValues, ModuleFrame>();
 
-  private constructor(tree: PlannedTree, values: ModuleValues, address: ModuleInstance, caller?: ModuleFrame) {
+  private constructor(tree: PlannedTree, values: ModuleValues, caller?: ModuleFrame) {
     this.directory = tree.project.directory;
     this.values = values;
     this.#tree = tree;
-    this.#address = address;
     this.#caller = caller;
   }
 
@@ -69,20 +68,17 @@ export class ModuleFrame implements Frame {
     const input = (name: string): Value | undefined =>
       plan.ephemeralVariables.includes(name) ? dynamicUnknown : plan.variables.get(name);
     const values = new ModuleValues(project.root, staticEvaluationContext(project), input, (owner, block) => {
-      const frame = root.#frameOf(owner);
-      const valueFor = ({ key }: Instance): Value =>
-        objectAt(frame ? frame.#address : [], block, instanceKeyFor(block, key));
-      return frame && collectInstances(block, owner.instancesOf(block), valueFor);
+      const valueFor = ({ key }: Instance): Value => objectAt(owner.address, block, instanceKeyFor(block, key));
+      return collectInstances(block, owner.instancesOf(block), valueFor);
     });
-    const root: ModuleFrame = new ModuleFrame(tree, values, []);
-    return root;
+    return new ModuleFrame(tree, values);
   }
 
   /** The module instance at this path below the current one. */
   at([step, ...rest]: ModuleInstance): ModuleFrame | undefined {
     if (step === undefined) return this;
     const frames = this.#childrenAt(step.name);
-    return frames.find((frame) => frame.#address.at(-1)?.key === step.key)?.at(rest);
+    return frames.find((frame) => frame.values.address.at(-1)?.key === step.key)?.at(rest);
   }
 
   /** The context for tracing the arguments of one instance of a block in this module. */
@@ -170,7 +166,7 @@ export class ModuleFrame implements Frame {
       words: [name, ...keys],
       shortWords: isPrefixed || keys.length > 0 ? undefined : (from.naming.shortWords ?? from.naming.words),
     };
-    const context = caller.contextOf(call, this.#address.at(-1)?.key, { ...from, naming });
+    const context = caller.contextOf(call, this.values.address.at(-1)?.key, { ...from, naming });
     return findEditsInArgument(call.body, name, patch, context, base);
   }
 
@@ -197,7 +193,7 @@ export class ModuleFrame implements Frame {
     const schema = this.#tree.schemas.blockOf(block.provider, block);
     const referred = deadEnd("reference", range, `data.${block.type}.${block.name}`);
     if (!schema || typeof name !== "string" || argumentOf(block.body, name)) return referred;
-    const object = withoutMarksDeep(plannedObjects(this.#tree)(this.#address, block, key)).value;
+    const object = withoutMarksDeep(plannedObjects(this.#tree)(this.values.address, block, key)).value;
     const current = valueAtPath(object, inner.path);
     const results = findEditsInJsonDataSource(
       block.body,
@@ -211,30 +207,15 @@ export class ModuleFrame implements Frame {
 
   #childrenAt(name: string): readonly ModuleFrame[] {
     const node = this.values.node.children.get(name);
-    return (node ? this.values.childrenAt(node) : []).map((instance) => {
-      const address = childModuleInstance(this.#address, name, instanceKeyFor(node?.call, instance.key));
-      const frame = this.#children.get(instance.values) ?? new ModuleFrame(this.#tree, instance.values, address, this);
-      this.#children.set(instance.values, frame);
+    return (node ? this.values.childrenAt(node) : []).map(({ values }) => {
+      const frame = this.#children.get(values) ?? new ModuleFrame(this.#tree, values, this);
+      this.#children.set(values, frame);
       return frame;
     });
-  }
-
-  #frameOf(values: ModuleValues): ModuleFrame | undefined {
-    if (values === this.values) return this;
-    const name = values.node.path[this.#address.length];
-    for (const child of name === undefined ? [] : this.#childrenAt(name)) {
-      const found = child.#frameOf(values);
-      if (found) return found;
-    }
-    return undefined;
   }
 }
 
 type Repeatable = Pick<ResourceConfig, "count" | "forEach"> | undefined;
-
-export function instanceKeyFor(block: Repeatable, key: string | undefined): InstanceKey {
-  return block?.count && key !== undefined ? Number(key) : key;
-}
 
 function splitKey(block: Repeatable, patch: ValuePatch): { readonly key: InstanceKey; readonly inner: ValuePatch } {
   const first: Step | undefined = patch.path[0];
