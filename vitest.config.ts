@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { defaultServerConditions, type Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.mjs";
+import { SkipReasons } from "./tests/support/skip-reasons.js";
 
 // Each Node that a test starts would first parse these certificates, which takes longer than most commands. Only npm needs them.
 process.env.NPM_EXTRA_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
@@ -76,6 +77,7 @@ export default defineConfig({
     // Many tests wait for servers and timers, so one more worker than cores keeps the cores busy.
     maxWorkers: availableParallelism() + 1,
     globalSetup: ["tests/support/choose-sample.ts"],
+    reporters: ["default", ...(process.env.GITHUB_ACTIONS ? ["github-actions"] : []), new SkipReasons()],
     coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },
     experimental: { fsModuleCache: true },
     projects: [

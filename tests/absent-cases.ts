@@ -6,6 +6,6 @@ export function countAbsentCases(count: number): void {
   if (haveSuites) return;
   for (let number = 1; number <= count; number++) {
     it(`case ${number} of ${count}`, ({ skip }) =>
-      skip("LANDFORM_SUITES does not name a directory with the test data"));
+      skip("needs LANDFORM_SUITES"));
   }
 }

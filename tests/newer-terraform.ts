@@ -6,7 +6,7 @@ import { dialects } from "landform/dialects";
 export const newerTerraform = process.env.LANDFORM_TERRAFORM_1_15 ?? "terraform-1.15";
 
 /** For the titles of tests that compare with it. */
-export const withoutNewerTerraform = "skipped unless terraform-1.15 is on the PATH or LANDFORM_TERRAFORM_1_15 names it";
+export const withoutNewerTerraform = "needs LANDFORM_TERRAFORM_1_15";
 
 export function haveNewerTerraform(): boolean {
   const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" };

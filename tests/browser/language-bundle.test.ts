@@ -35,7 +35,7 @@ describe("the language in a browser", () => {
     expect(size).toBeLessThanOrEqual(limitKb);
   });
 
-  describe.skipIf(!haveBrowser)("in Chromium (skipped where there is none)", () => {
+  describe.skipIf(!haveBrowser)("in Chromium (needs Chromium)", () => {
     const newTab = useBrowser();
 
     it("evaluates there as here", async () => {

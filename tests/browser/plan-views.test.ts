@@ -215,7 +215,7 @@ describe("Markdown", () => {
   });
 });
 
-describe.skipIf(!haveBrowser)("the HTML page (skipped where there is no Chromium)", () => {
+describe.skipIf(!haveBrowser)("the HTML page (needs Chromium)", () => {
   const newTab = useBrowser();
 
   /** Open a page from a file, as its readers do. */

@@ -18,7 +18,7 @@ import { itMeets } from "./expected-failures.js";
 
 const dialect = dialects.tofu;
 const root = path.join(suitesDirectory, "config");
-const skipped = "(skipped where the shared suites are absent)";
+const skipped = "(needs LANDFORM_SUITES)";
 
 /** Called modules that nobody installed are no fault of the files. */
 const notInstalled: ResolveModule = () => undefined;

@@ -22,7 +22,7 @@ const batchSize = 250;
 /** Where the files are that expressions read. */
 /** Value, type and errors of random expressions, as the real program tells them. */
 describe.skipIf(!haveTerraform())(
-  "random expressions against the real terraform (skipped where it is not there)",
+  "random expressions against the real terraform (needs terraform)",
   () => {
     const home = process.cwd();
     beforeAll(() => process.chdir(vectorsDirectory));

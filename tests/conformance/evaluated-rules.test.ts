@@ -38,7 +38,7 @@ async function compare(rule, cases: readonly string[], textOf: (source: string) 
   return failing.length;
 }
 
-describe.skipIf(!haveTerraform)("lint and Terraform's plan (skipped where terraform is not installed)", () => {
+describe.skipIf(!haveTerraform)("lint and Terraform's plan (needs terraform)", () => {
   it("agree on the instances that a first plan does not know", async () => {
     const resources = `
       variable "on" { default = true }

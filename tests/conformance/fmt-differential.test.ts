@@ -67,7 +67,7 @@ function mutant(random: Random): string {
   return text;
 }
 
-describe.skipIf(!haveSameTerraform())("fmt like the real terraform's (skipped where it is not installed)", () => {
+describe.skipIf(!haveSameTerraform())("fmt like the real terraform's (needs terraform)", () => {
   it(`formats ${mutantCount} changed files to the same bytes`, { timeout: 600_000 }, () => {
     const random = randomFrom(seed);
     const texts = Array.from({ length: mutantCount }, () => mutant(random)).filter(

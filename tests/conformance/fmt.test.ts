@@ -50,7 +50,7 @@ function pairsIn(
 
 countAbsentCases(3);
 
-describe.skipIf(!haveSuites)("fmt folders (skipped where the shared suites are absent)", () => {
+describe.skipIf(!haveSuites)("fmt folders (needs LANDFORM_SUITES)", () => {
   it.each([...pairsIn("command/fmt"), ...pairsIn("command/tftest-fmt")])("$name", ({ input, output }) => {
     expect(formatConfig(input, "main.tf").value).toBe(output);
   });

@@ -9,7 +9,7 @@ useOwnFolders();
 
 const documentOf = (modules: readonly object[] | null) => ({ format_version: "1.0", modules });
 
-it.skipIf(!haveSuites)("tells of the modules of the shared suite (skipped where it is absent)", async () => {
+it.skipIf(!haveSuites)("tells of the modules of the shared suite (needs LANDFORM_SUITES)", async () => {
   cpSync(path.join(suitesDirectory, "command", "modules"), ".", { recursive: true });
   await runTofu(["get"], []);
   const { code, stdout } = await runTofu(["modules", "-json"], []);

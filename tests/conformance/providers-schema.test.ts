@@ -53,7 +53,7 @@ it.each([
   expect(stdout).toContain(JSON.stringify(old));
 });
 
-describe.skipIf(!haveSuites)("providers schema -json (needs the shared suites)", () => {
+describe.skipIf(!haveSuites)("providers schema -json (needs LANDFORM_SUITES)", () => {
   it.each(["empty", "required"])("%s", async (name) => {
     const directory = path.join(suitesDirectory, "command", "providers-schema", name);
     cpSync(directory, ".", { recursive: true });

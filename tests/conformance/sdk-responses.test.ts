@@ -42,7 +42,7 @@ async function startService() {
 
 describe.each([["landform"], ["terraform", "terraform"]])("under %s", (_, program) => {
   it.skipIf(program && !haveTerraform)(
-    "a service that omits, adds and mistypes members loses nothing (needs that program)",
+    "a service that omits, adds and mistypes members loses nothing (needs terraform)",
     async () => {
       const service = await startService();
       const config = (text) => `

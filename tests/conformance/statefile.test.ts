@@ -26,7 +26,7 @@ function read(source: Uint8Array): StateFile {
 
 countAbsentCases(8);
 
-describe.skipIf(!haveSuites)("state file round trips (skipped where the shared suites are absent)", () => {
+describe.skipIf(!haveSuites)("state file round trips (needs LANDFORM_SUITES)", () => {
   it.each(names)("%s", (name) => {
     const given = read(readFileSync(path.join(directory, `${name}.in.tfstate`)));
     const wanted = read(readFileSync(path.join(directory, `${name}.out.tfstate`)));

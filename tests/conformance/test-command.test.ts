@@ -93,7 +93,7 @@ const cases: Readonly<Record<string, Case>> = {
   with_provider_alias: { counts: "2 passed, 0 failed" },
 };
 
-describe.skipIf(!haveSuites)("test files (skipped where the shared suites are absent)", () => {
+describe.skipIf(!haveSuites)("test files (needs LANDFORM_SUITES)", () => {
   for (const [folder, { counts, says = [], ...options }] of Object.entries(cases)) {
     it(folder, async () => {
       const result = await runFolder(folder, options);

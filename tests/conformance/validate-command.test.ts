@@ -33,7 +33,7 @@ const testProvider = defineProvider({
 
 countAbsentCases(10);
 
-describe.skipIf(!haveSuites)("what validate -json prints (skipped where the shared suites are absent)", () => {
+describe.skipIf(!haveSuites)("what validate -json prints (needs LANDFORM_SUITES)", () => {
   for (const folder of haveSuites ? caseFolders() : []) {
     it(folder, async () => {
       const files = readFolder(path.join(folders, folder));

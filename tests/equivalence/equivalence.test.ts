@@ -18,7 +18,7 @@ useOwnFolders();
 
 countAbsentCases(38);
 
-describe.skipIf(!haveSuites)("equivalence cases, command by command (needs the shared suites)", () => {
+describe.skipIf(!haveSuites)("equivalence cases, command by command (needs LANDFORM_SUITES)", () => {
   for (const test of loadCases()) itMeets(test.name, failures, () => runCase(test));
 });
 

@@ -63,7 +63,7 @@ async function vaultServer() {
 }
 
 describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
-  "adopt with Vault (skipped without vault, terraform and the Vault provider in LANDFORM_TEST_MIRROR)",
+  "adopt with Vault (needs vault, terraform and the Vault provider in LANDFORM_TEST_MIRROR)",
   () => {
     it("writes code that Terraform imports, and that makes the same objects in another server", async () => {
       const [first, second] = await Promise.all([vaultServer(), vaultServer()]);

@@ -20,7 +20,7 @@ const configuration = path.join(path.dirname(fileURLToPath(import.meta.url)), "a
  * state, and the two plans must be equal but for their time.
  */
 describe.skipIf(!haveAws || !haveTerraform)(
-  "a stack of AWS resources (skipped without the provider, moto_server and terraform)",
+  "a stack of AWS resources (needs the provider, moto_server and terraform)",
   { timeout: 900_000 },
   () => {
     const directory = mkdtempSync(path.join(tmpdir(), "landform-aws-"));

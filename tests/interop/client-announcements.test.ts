@@ -7,7 +7,7 @@ import { traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
 
-describe.skipIf(fixtures === "")("what a provider is told about its client (skipped without Go)", () => {
+describe.skipIf(fixtures === "")("what a provider is told about its client (needs Go)", () => {
   let providers = "";
   beforeAll(() => {
     providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));

@@ -28,7 +28,7 @@ function base64Start(password: string): string {
 
 /** At each step, landform and Terraform plan from the same state. Then landform applies its plan. */
 describe.skipIf(!haveKubernetes || !haveVault || !haveProviders || !haveNewerTerraform())(
-  "secrets in a cluster (skipped without etcd, kube-apiserver, vault, Terraform 1.15 and four providers in LANDFORM_TEST_MIRROR)",
+  "secrets in a cluster (needs etcd, kube-apiserver, vault, Terraform 1.15 and four providers in LANDFORM_TEST_MIRROR)",
   () => {
     const directory = mkdtempSync(path.join(tmpdir(), "landform-cluster-"));
     const [ownDirectory, theirDirectory] = [path.join(directory, "ours"), path.join(directory, "theirs")];

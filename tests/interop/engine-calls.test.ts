@@ -14,7 +14,7 @@ const create: Step = { configuration: thing(), command: apply };
 const withToken = (more = "") =>
   `ephemeral "raw_token" "e" { text = "hi" }\n${thing(`token = ephemeral.raw_token.e.result\n${more}`)}`;
 
-describe.skipIf(fixtures === "")("what the engine asks of a provider (skipped without Go)", () => {
+describe.skipIf(fixtures === "")("what the engine asks of a provider (needs Go)", () => {
   let providers = "";
   beforeAll(() => {
     providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));

@@ -78,7 +78,7 @@ interface Left {
  * in the world. After a second interrupt Terraform may leave an empty state; ours has what was known, and the next run
  * says what was not.
  */
-describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (skipped without Go and terraform)", () => {
+describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (needs Go and terraform)", () => {
   const stage = mkdtempSync(path.join(tmpdir(), "landform-interrupts-"));
   beforeAll(() => prepareStage(stage, path.join(fixtures, "world")));
   afterAll(() => removeDirectory(stage));

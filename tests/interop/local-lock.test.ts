@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { cleanEnvironment, haveTerraform, haveTofu, landform, sandbox } from "../support/sandbox.js";
 
-describe.skipIf(!haveTerraform || !haveTofu)("the lock on a local state (skipped without terraform and tofu)", () => {
+describe.skipIf(!haveTerraform || !haveTofu)("the lock on a local state (needs terraform and tofu)", () => {
   it.each([
     { holder: "landform", other: "terraform" },
     { holder: "landform", other: "tofu" },

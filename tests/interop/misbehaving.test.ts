@@ -159,7 +159,7 @@ function table(
 
 /** Both programs run the same configuration with a provider that breaks a rule: they say, ask and keep the same. */
 describe.skipIf(fixtures === "" || !haveTerraform)(
-  "a provider that breaks rules (skipped without Go and terraform)",
+  "a provider that breaks rules (needs Go and terraform)",
   () => {
     const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
     beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));

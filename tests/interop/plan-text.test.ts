@@ -66,7 +66,7 @@ function block(name: string): string {
   }`;
 }
 
-describe.skipIf(fixtures === "" || !haveTerraform)("plans as text (skipped without Go and terraform)", () => {
+describe.skipIf(fixtures === "" || !haveTerraform)("plans as text (needs Go and terraform)", () => {
   const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
   beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
   afterAll(() => removeDirectory(providers));

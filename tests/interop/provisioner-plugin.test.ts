@@ -63,7 +63,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-describe.skipIf(fixtures === "")("provisioner plugins (skipped without Go)", () => {
+describe.skipIf(fixtures === "")("provisioner plugins (needs Go)", () => {
   it.skipIf(!haveTerraform).each(cases)("match terraform: $name", async (one) => {
     const [ours, theirs] = await Promise.all([transcript(ourTerraform, one), transcript(realTerraform, one)]);
     expect(withoutExplanations(ours)).toBe(withoutExplanations(theirs));

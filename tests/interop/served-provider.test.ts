@@ -117,7 +117,7 @@ describe("a provider of the SDK that is served, for our own client", () => {
 });
 
 describe.skipIf(!haveTerraform)(
-  "a provider of the SDK that is served, for the real terraform (skipped without it)",
+  "a provider of the SDK that is served, for the real terraform (needs terraform)",
   () => {
     const project = mkdtempSync(path.join(tmpdir(), "landform-served-"));
     afterAll(() => removeDirectory(project));

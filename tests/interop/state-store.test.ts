@@ -21,7 +21,7 @@ const settings = (body = `${provider}\nfolder = "a"`, type = "store_files") => `
 }\n`;
 const resource = (name: string) => `resource "terraform_data" "${name}" {}\n`;
 
-describe.skipIf(fixtures === "")("state stores (skipped without Go)", () => {
+describe.skipIf(fixtures === "")("state stores (needs Go)", () => {
   it("keep workspaces, with -backend-config and saved plans", async () => {
     const box = project(settings(`${provider}\nextra = { a = [1] }`));
     expect(await box.fail("plan")).toContain("State store initialization required");

@@ -12,7 +12,7 @@ import { afterAll, beforeAll } from "vitest";
 import { removeDirectory } from "../kit/directories.mjs";
 import { cleanEnvironment, landform } from "./sandbox.js";
 
-export const withoutPostgres = "skipped without PostgreSQL";
+export const withoutPostgres = "needs PostgreSQL";
 
 /** Many tests steer their runs through files. A later flag overrides this one. */
 const unconfined = "-confine=off";

@@ -10,5 +10,5 @@ beforeEach(({ task, skip }) => {
   if (allCases || !task.tags?.includes("sampled")) return;
   const seed = inject("sampleSeed");
   const drawn = createHash("sha256").update(`${seed} ${task.fullName}`).digest().readUInt32BE();
-  skip(drawn % share !== 0, `not in the sample of seed ${seed}; LANDFORM_ALL_CASES=1 runs it`);
+  skip(drawn % share !== 0, `is not in the sample LANDFORM_SAMPLE=${seed}; LANDFORM_ALL_CASES=1 runs it`);
 });

@@ -27,7 +27,7 @@ const disagreements: ExpectedFailures = {
   "1730": "Terraform reports one more attribute name where a source address has lost its first quote",
 };
 
-const skipped = `(skipped where terraform ${dialects.terraform.version} is not installed)`;
+const skipped = `(needs terraform ${dialects.terraform.version})`;
 
 describe.skipIf(!haveSameTerraform())(`validation like the real terraform's ${skipped}`, () => {
   for (const [name, files] of Object.entries(configurations)) {

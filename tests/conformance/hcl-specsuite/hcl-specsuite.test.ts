@@ -31,7 +31,7 @@ function readInputs(): readonly string[] {
 
 countAbsentCases(16);
 
-describe.skipIf(!haveSuites)("specification suite of HCL (skipped where the shared suites are absent)", () => {
+describe.skipIf(!haveSuites)("specification suite of HCL (needs LANDFORM_SUITES)", () => {
   it.each(readInputs())("%s", (input) => {
     const base = path.join(root, input.replace(/\.hcl(\.json)?$/, ""));
     const expected = decodeTestFile(read(`${base}.t`));

@@ -115,7 +115,7 @@ async function settingsIn({ directory }: Sandbox): Promise<LintSettings> {
   return value;
 }
 
-describe.skipIf(!haveTflint)("lint finds what tflint finds (skipped without tflint)", () => {
+describe.skipIf(!haveTflint)("lint finds what tflint finds (needs tflint)", () => {
   it.each(Object.entries({ defaults: "", everyRule, withOptions, withOwnBranches }))("%s", async (_, config) => {
     const box = copyOf("mistakes", config);
     const expected = places(byTflint(box.directory, ".tflint.hcl").found);
@@ -132,7 +132,7 @@ describe.skipIf(!haveTflint)("lint finds what tflint finds (skipped without tfli
   });
 });
 
-it.skipIf(!haveTerraform)("the fixes leave Terraform's plan as it is (skipped without terraform)", async () => {
+it.skipIf(!haveTerraform)("the fixes leave Terraform's plan as it is (needs terraform)", async () => {
   const box = copyOf("fixable", 'rule "terraform_comment_syntax" { enabled = true }');
   const settings = await settingsIn(box);
   const before = box.terraform(["plan", "-no-color"]);

@@ -18,7 +18,7 @@ useOwnFolders();
 
 countAbsentCases(21);
 
-describe.skipIf(!haveSuites)("show -json of plans and states (needs the shared suites)", () => {
+describe.skipIf(!haveSuites)("show -json of plans and states (needs LANDFORM_SUITES)", () => {
   for (const name of casesIn("show-json")) itMeets(name, failures, () => showsPlan(name, testProvider));
   for (const name of casesIn("show-json-identity")) {
     itMeets(name, failures, () => showsPlan(name, identityTestProvider));

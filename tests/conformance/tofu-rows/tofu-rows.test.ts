@@ -54,7 +54,7 @@ async function outcomes({ steps, shows, differs }: Probe, run) {
 /** A mistake in one of these rows refuses a valid configuration, or changes a plan. */
 const alwaysCompared = ["typedValidation", "createFiresTriggers", "lazyTestVariables"];
 
-describe.skipIf(!haveTofu)("the dialect table and OpenTofu (skipped where tofu is not installed)", () => {
+describe.skipIf(!haveTofu)("the dialect table and OpenTofu (needs tofu)", () => {
   for (const [index, probe] of probes.entries()) {
     const tags = probe.rows.some((row) => alwaysCompared.includes(row)) ? [] : ["sampled"];
     it(`${probe.rows.join(", ")} (${index})`, { tags }, async () => {

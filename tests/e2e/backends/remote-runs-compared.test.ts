@@ -50,7 +50,7 @@ describe.for([
   { tool: "terraform", isInstalled: haveTerraform },
   { tool: "tofu", isInstalled: haveTofu },
 ] as const)(
-  "remote runs beside $tool (skipped if it is not installed)",
+  "remote runs beside $tool (needs $tool)",
   { concurrent: true, timeout: 120_000 },
   ({ tool, isInstalled }) => {
     async function prepared(type: "cloud" | "remote", onFinished: (clean: () => void) => void, directory = ".") {

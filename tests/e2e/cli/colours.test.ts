@@ -61,7 +61,7 @@ check "c" {
 }
 `;
 
-describe.skipIf(!haveTerraform)("colours, beside the real terraform (skipped where there is none)", () => {
+describe.skipIf(!haveTerraform)("colours, beside the real terraform (needs terraform)", () => {
   it.each([
     { config: before, argv: ["plan"] },
     { config: before, argv: ["apply"], input: "no\n" },

@@ -146,7 +146,7 @@ const { cloud: _, ...reachable } = configurations;
 
 const types = ["plan", "plan-refresh-only", "plan-destroy", "apply"].map((type) => [`-type=${type}`]);
 
-describe.skipIf(!haveSameTerraform())("graph like the real terraform's (skipped where it is not installed)", () => {
+describe.skipIf(!haveSameTerraform())("graph like the real terraform's (needs terraform)", () => {
   it.each(Object.entries({ ...reachable, changes, circles, nothing: { "main.tf": "locals {}\n" }, empty: {} }))(
     "draws %s",
     async (name, files) => {

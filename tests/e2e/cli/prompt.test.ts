@@ -18,7 +18,7 @@ function atTerminal(box: Sandbox, command: string, answers: readonly string[]): 
   });
 }
 
-describe.skipIf(!haveTerminal)("asking at a terminal (skipped where there is no script command)", () => {
+describe.skipIf(!haveTerminal)("asking at a terminal (needs script)", () => {
   it("takes values of variables, and shows no secret", async () => {
     const box = sandbox({
       "main.tf":

@@ -57,7 +57,7 @@ async function standIn(start: typeof startGitHubStandIn | typeof startGitLabStan
 const forges = [
   { name: "Gitea (needs gitea)", isAvailable: haveGitea, start: realGitea },
   {
-    name: "GitHub (needs its descriptions)",
+    name: "GitHub (needs GitHub's descriptions)",
     isAvailable: haveGitHubDescriptions,
     start: () => standIn(startGitHubStandIn),
   },
@@ -271,5 +271,5 @@ for (const { name, isAvailable, start } of forges) {
   });
 }
 
-describe.skipIf(!haveGitHubDescriptions)("failures on GitHub (needs its descriptions)", gitHubFailureTests);
+describe.skipIf(!haveGitHubDescriptions)("failures on GitHub (needs GitHub's descriptions)", gitHubFailureTests);
 describe("failures on GitLab", gitLabFailureTests);

@@ -15,7 +15,7 @@ const files = {
 };
 
 it.skipIf(!haveAws || !haveTerraform)(
-  "locks and links the AWS provider as the real terraform (skipped without both)",
+  "locks and links the AWS provider as the real terraform (needs terraform and the AWS provider)",
   async () => {
     const installed = async (program: string | undefined) => {
       const box = sandbox(files);

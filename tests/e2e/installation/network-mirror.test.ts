@@ -90,7 +90,7 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
   },
 ];
 
-describe.skipIf(!haveTerraform)("providers from a network mirror, as the real terraform (skipped without it)", () => {
+describe.skipIf(!haveTerraform)("providers from a network mirror, as the real terraform (needs terraform)", () => {
   it.each(scenarios)("$name", async ({ steps }) => {
     const { url } = await startWebServer(await mirrorDocuments());
     const prepare = async () => ({ MIRROR: `${url}mirror/` });

@@ -196,7 +196,7 @@ async function prepare(directory: string) {
   return { MIRROR: mirror };
 }
 
-describe.skipIf(!haveTerraform)("providers from directories, as the real terraform (skipped without it)", () => {
+describe.skipIf(!haveTerraform)("providers from directories, as the real terraform (needs terraform)", () => {
   it.each(scenarios)("$name", async ({ steps }) => {
     const ours = await play(steps, { program: "landform", config: mirrorConfig, prepare });
     const theirs = await play(steps, { program: "terraform", config: mirrorConfig, prepare });

@@ -220,7 +220,7 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
   },
 ];
 
-describe.skipIf(!haveTerraform)("providers from a registry, as the real terraform (skipped without it)", () => {
+describe.skipIf(!haveTerraform)("providers from a registry, as the real terraform (needs terraform)", () => {
   it.each(scenarios)("$name", async ({ steps }) => {
     const registry = await startRegistry(releases, { key, answers });
     const config = `${registry.hostBlock("reg.test")}${registry.hostBlock("registry.terraform.io")}${otherHosts}`;

@@ -7,7 +7,7 @@ import { codeBlocks } from "../../manual/repository.js";
 import { sandbox } from "../../support/sandbox.js";
 import { filesOf, shellIn } from "./shell.js";
 
-describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_server)", () => {
+describe.skipIf(!haveMoto)("the pages with a state in S3 (needs moto_server)", () => {
   let moto: MotoServer;
   beforeAll(async () => {
     moto = await startMoto();
@@ -22,7 +22,7 @@ describe.skipIf(!haveMoto)("the pages with a state in S3 (skipped without moto_s
     AWS_EC2_METADATA_DISABLED: "true",
   });
 
-  it.skipIf(!haveAws6)("first-cloud-run.md works as it is written (skipped without the AWS provider)", async () => {
+  it.skipIf(!haveAws6)("first-cloud-run.md works as it is written (needs the AWS provider)", async () => {
     const page = "docs/getting-started/first-cloud-run.md";
     const mirror = `provider_installation {\n  filesystem_mirror { path = "${aws6Mirror}" }\n}\n`;
     const box = sandbox({ ...filesOf(page), "mirror.tfrc": mirror });

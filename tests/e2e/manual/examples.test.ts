@@ -92,7 +92,7 @@ it("install.md, remote-state.md and recovery.md lead from nothing to a remote st
 });
 
 it.skipIf(!haveTerraform)(
-  "from-terraform.md and other-pipelines.md take a state from Terraform and back (skipped without terraform)",
+  "from-terraform.md and other-pipelines.md take a state from Terraform and back (needs terraform)",
   async () => {
     const { server, backend } = await stateServer();
     const resource = (input: string) => ({ "main.tf": `resource "terraform_data" "a" { input = "${input}" }` });

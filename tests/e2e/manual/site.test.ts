@@ -36,7 +36,7 @@ const questions = {
 };
 
 describe.skipIf(!haveBrowser || !isBuilt)(
-  'the site (skipped without Chromium, or before "npm ci && npm run build" in site/)',
+  'the site (needs Chromium, and "npm ci && npm run build" in site/)',
   () => {
     const openTab = useBrowser();
 

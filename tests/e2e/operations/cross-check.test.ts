@@ -40,7 +40,7 @@ output "doubled" { value = nonsensitive(terraform_data.this.input) * 2 }
 `,
 };
 
-describe.skipIf(!haveTerraform)("state shared with the real terraform (skipped where it is not installed)", () => {
+describe.skipIf(!haveTerraform)("state shared with the real terraform (needs terraform)", () => {
   it("what terraform wrote needs no change here", async () => {
     const box = sandbox(files);
     expect(box.terraform(["init"]).code).toBe(0);
@@ -82,7 +82,7 @@ describe.skipIf(!haveTerraform)("state shared with the real terraform (skipped w
   });
 });
 
-describe.skipIf(!haveTofu)("state shared with the real tofu (skipped where it is not installed)", () => {
+describe.skipIf(!haveTofu)("state shared with the real tofu (needs tofu)", () => {
   it("what tofu wrote needs no change here", async () => {
     const box = sandbox(files);
     expect(box.tofu(["init"]).code).toBe(0);

@@ -23,7 +23,7 @@ const lastLine = ({ stdout }) => stdout.trimEnd().split("\n").at(-1);
 
 describe("-rounds", () => {
   it.skipIf(!haveTerraform).each(cases.filter(({ name }) => name === "id-as-key"))(
-    "leaves Terraform nothing to plan after $name (skipped without terraform)",
+    "leaves Terraform nothing to plan after $name (needs terraform)",
     async ({ files }) => {
       const { box, run } = commandLine(files);
       expect((await run("apply -auto-approve -rounds")).code).toBe(0);

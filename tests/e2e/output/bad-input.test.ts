@@ -316,7 +316,7 @@ describe("bad input", () => {
   });
 
   it.skipIf(process.getuid?.() === 0)(
-    "says that a folder is read-only (skipped for root, who may write anywhere)",
+    "says that a folder is read-only (needs a user other than root)",
     async () => {
       const box = sandbox({ "main.tf": one });
       chmodSync(path.join(box.directory), 0o555);

@@ -10,7 +10,7 @@ function lines(text: string): string {
   return normalized(text).replaceAll(/"@timestamp":"[^"]*",/g, "");
 }
 
-describe.skipIf(!haveTerraform)("-json, as the real terraform prints it (skipped where it is not installed)", () => {
+describe.skipIf(!haveTerraform)("-json, as the real terraform prints it (needs terraform)", () => {
   it.each([
     ["plan -json"],
     ["apply -json -auto-approve"],

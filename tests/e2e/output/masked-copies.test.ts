@@ -48,7 +48,7 @@ it("hides a provider's copies and what comes from them, and says why", async () 
   expect(await printed(box, "output -show-sensitive")).toBe('copy = "PLANTED-2"\nopen = "postgresql://"\n');
 });
 
-it.skipIf(!haveTofu)("hides only true copies beyond what OpenTofu hides (skipped without tofu)", async () => {
+it.skipIf(!haveTofu)("hides only true copies beyond what OpenTofu hides (needs tofu)", async () => {
   const box = sandbox({
     "main.tf": `${withCopies}resource "terraform_data" "c" { input = ["\${nonsensitive(var.password)}/open", "postgres"] }\n`,
   });

@@ -120,7 +120,7 @@ describe("views for reviewers", () => {
 
 const haveTerminal = spawnSync("script", ["--version"]).status === 0;
 
-describe.skipIf(!haveTerminal)("in a terminal (skipped where there is no script command)", () => {
+describe.skipIf(!haveTerminal)("in a terminal (needs script)", () => {
   /** Types Ctrl-C once the output has `until`. */
   function atTerminal(box: Sandbox, command: string, env: Record<string, string>, until = "\0") {
     let seen = "";

@@ -10,7 +10,7 @@ import { havePostgres } from "../../kit/servers/postgres.mjs";
 const simulation = fileURLToPath(new URL("../../../oracles/catch-up/simulate.mjs", import.meta.url));
 
 it.skipIf(!havePostgres || !haveGitea || !isOnPath("terraform"))(
-  "catches up after a kill and a restore (skipped without PostgreSQL, Gitea and terraform)",
+  "catches up after a kill and a restore (needs PostgreSQL, Gitea and terraform)",
   { timeout: 1_200_000, tags: ["sampled"] },
   async ({ signal }) => {
     const flags = ["--seeds=1", "--steps=3", "--fault-every=1"];

@@ -36,7 +36,7 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
     const test = (title: string, body, alwaysRuns = name === "terraform" || name === "landform") =>
       it
         .skipIf(!isInstalled)
-        .concurrent(`${name} ${title} (needs it)`, { tags: alwaysRuns ? [] : ["sampled"] }, ({ onTestFinished }) => {
+        .concurrent(`${name} ${title} (needs ${name})`, { tags: alwaysRuns ? [] : ["sampled"] }, ({ onTestFinished }) => {
           const box = sandbox(files, onTestFinished);
           const start = (line: string, options = {}) =>
             box.run(line.split(" "), {

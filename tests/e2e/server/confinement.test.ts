@@ -17,7 +17,7 @@ const script = (command: string) => `resource "terraform_data" "x" {
 }`;
 
 // The runs share the worker's user, so that nothing but the confinement separates them from it.
-describe.skipIf(!havePostgres || !haveBubblewrap)("confined runs (skipped without PostgreSQL and bubblewrap)", () => {
+describe.skipIf(!havePostgres || !haveBubblewrap)("confined runs (needs PostgreSQL and bubblewrap)", () => {
   const cleanUps: (() => void)[] = [];
   let server: RunServer;
   let registry: Registry;

@@ -10,7 +10,7 @@ const oracle = fileURLToPath(new URL("../../../oracles/server-chaos.mjs", import
 const haveNamespaces = spawnSync("unshare", ["--net", "ip", "link", "add", "type", "veth"]).status === 0;
 
 it.skipIf(!havePostgres || !haveNginx || !haveNamespaces)(
-  "loses nothing behind nginx in a failover, a drain and a cancel (skipped without PostgreSQL, nginx and network namespaces)",
+  "loses nothing behind nginx in a failover, a drain and a cancel (needs PostgreSQL, nginx and network namespaces)",
   { timeout: 900_000, tags: ["sampled"] },
   async ({ signal }) => {
     const once = ["seed", "workspaces", "workers", "large-states", "failovers", "drains", "cancels"];

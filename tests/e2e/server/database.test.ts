@@ -37,7 +37,7 @@ function declareColumn(column) {
   return `    ${camelCase(column.column_name)}: ${type};\n`;
 }
 
-describe.skipIf(!havePostgres)("the server's database (skipped without PostgreSQL)", () => {
+describe.skipIf(!havePostgres)("the server's database (needs PostgreSQL)", () => {
   let server: PostgresServer;
   let database: Awaited<ReturnType<typeof openDatabase>>;
   beforeAll(async () => {

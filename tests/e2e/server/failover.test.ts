@@ -14,7 +14,7 @@ import { createWorkspace } from "../../../packages/apps/server/src/store/workspa
 import { havePostgres, type PostgresServer, startPostgres } from "../../kit/servers/postgres.mjs";
 import { until } from "../../support/run-server.js";
 
-describe.skipIf(!havePostgres)("a failover to a standby (skipped without PostgreSQL)", () => {
+describe.skipIf(!havePostgres)("a failover to a standby (needs PostgreSQL)", () => {
   const keys = "a".repeat(64);
   const running = new Set();
   let primary: PostgresServer;

@@ -47,7 +47,7 @@ async function tokenOfPerson(database) {
   return findToken(database, id);
 }
 
-describe.skipIf(!havePostgres)("the server's reports on a forge (skipped without PostgreSQL)", () => {
+describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQL)", () => {
   let postgres: PostgresServer;
   let copies = 0;
   const open = (name) =>

@@ -13,7 +13,7 @@ import { resource, useRunServer } from "../../support/run-server.js";
 
 const until = (check) => vi.waitUntil(check, { timeout: 240_000, interval: 400 });
 
-describe.skipIf(!havePostgres || !haveGitea)("groups of runs (skipped without PostgreSQL and Gitea)", () => {
+describe.skipIf(!havePostgres || !haveGitea)("groups of runs (needs PostgreSQL and Gitea)", () => {
   const server = useRunServer();
   let gitea: Gitea;
   let repository: GiteaRepository;

@@ -11,7 +11,7 @@ const oracle = fileURLToPath(new URL("../../../oracles/server-histories/oracle.m
 
 // Seed 2 is drained in a round, and seed 6, with Terraform as its client, between the users of one password.
 it.skipIf(!havePostgres || !haveNginx || !haveTerraform)(
-  "ends like the command line after drains and a switchover (skipped without PostgreSQL, nginx and Terraform)",
+  "ends like the command line after drains and a switchover (needs PostgreSQL, nginx and Terraform)",
   { timeout: 600_000 },
   async ({ signal }) => {
     const args = [oracle, "--one-commit", "--failover-every=6", "--verbose", "2", "6"];

@@ -32,7 +32,7 @@ const git = (directory: string, ...argv: string[]) =>
 
 const haveNssWrapper = spawnSync("sh", ["-c", "ls /usr/lib/*/libnss_wrapper.so"]).status === 0;
 
-describe.skipIf(!havePostgres || !haveGitea)("private modules (skipped without PostgreSQL and Gitea)", () => {
+describe.skipIf(!havePostgres || !haveGitea)("private modules (needs PostgreSQL and Gitea)", () => {
   const server = useRunServer("-confine=auto");
   const modules = "/organizations/default/registry-modules";
   const network = `${modules}/private/default/network/aws`;
@@ -85,7 +85,7 @@ describe.skipIf(!havePostgres || !haveGitea)("private modules (skipped without P
     ["tofu", "tofu", haveTofu],
     ["landform", landform, true],
   ] as const)
-    it.skipIf(!isInstalled)(`is the registry of ${name} (skipped without it)`, async () => {
+    it.skipIf(!isInstalled)(`is the registry of ${name} (needs ${name})`, async () => {
       const source = `${host}/default/network/aws`;
       const box = sandbox({ "main.tf": call("a", source, "~> 1.0") + call("b", `${source}//modules/dns`, "2.0.0") });
       const { code, stdout, stderr } = await box.run(["get", "-no-color"], { program, env: server.env });
@@ -175,7 +175,7 @@ describe.skipIf(!havePostgres || !haveGitea)("private modules (skipped without P
     expect(log).not.toMatch(new RegExp(`${gitea.admin.token}|insteadOf`));
   });
 
-  it.skipIf(!sshd)("fetches a module over SSH on a worker of a pool (skipped without sshd)", async () => {
+  it.skipIf(!sshd)("fetches a module over SSH on a worker of a pool (needs sshd)", async () => {
     const ssh = await startSshServer();
     onTestFinished(ssh.stop);
     const box = sandbox(release("4.0.0"));

@@ -12,7 +12,7 @@ import { Visitor } from "./visitor.js";
 const hostile = '</pre><img src=x onerror="document.title=1">';
 
 // The tests are the days of one week, in order. The API only stands in for a command line, and checks results.
-describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped without PostgreSQL and Chromium)", () => {
+describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs PostgreSQL and Chromium)", () => {
   const server = useRunServer();
   const newTab = useBrowser();
   let admin: Visitor;

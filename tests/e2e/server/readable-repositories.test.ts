@@ -7,7 +7,7 @@ import { archiveOf, resource, until, useRunServer } from "../../support/run-serv
 import { sandbox } from "../../support/sandbox.js";
 
 describe.skipIf(!havePostgres || !haveGitea)(
-  "what a run reads on its forge (skipped without PostgreSQL and Gitea)",
+  "what a run reads on its forge (needs PostgreSQL and Gitea)",
   () => {
     const server = useRunServer();
     let gitea: Gitea;

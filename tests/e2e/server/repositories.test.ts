@@ -48,7 +48,7 @@ export default definePolicy({
 });`;
 
 describe.skipIf(!havePostgres || !haveGitea)(
-  "workspaces with a repository (skipped without PostgreSQL and Gitea)",
+  "workspaces with a repository (needs PostgreSQL and Gitea)",
   () => {
     const server = useRunServer();
     let gitea: Gitea;

@@ -190,7 +190,7 @@ resource "terraform_data" "rule" { for_each = toset([terraform_data.route.id]) }
     expect(await mountId()).not.toBe(oldId);
   });
 
-  it.skipIf(!haveTerraform)("fails Terraform before it changes anything (needs it)", async ({ onTestFinished }) => {
+  it.skipIf(!haveTerraform)("fails Terraform before it changes anything (needs terraform)", async ({ onTestFinished }) => {
     const workspace = await server.workspace();
     const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
     const box = sandbox({ "main.tf": cloud + main, "landform.hcl": "rounds = true" }, onTestFinished);

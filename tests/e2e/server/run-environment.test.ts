@@ -86,7 +86,7 @@ output "all" {
     ["tofu", "tofu", haveTofu],
     ["landform", landform, true],
   ] as const)
-    it.skipIf(!isInstalled).concurrent(`has a JSON log for ${name} (skipped without it)`, async (context) => {
+    it.skipIf(!isInstalled).concurrent(`has a JSON log for ${name} (needs ${name})`, async (context) => {
       const workspace = await server.workspace({ "structured-run-output-enabled": true });
       await server.setEnvironment(workspace, { TF_VAR_key: "s3cr3t-value" }, { sensitive: true });
       const main = `variable "key" {}
@@ -178,7 +178,7 @@ output "list" { value = ["one"] }`;
   });
 
   it.skipIf(!isOnPath("vault"))(
-    "signs in to Vault with the role of its phase (skipped without Vault)",
+    "signs in to Vault with the role of its phase (needs Vault)",
     async (context) => {
       const address = `127.0.0.1:${await freePort()}`;
       const vault = (route: string, body?: object, token = "root") =>

@@ -9,7 +9,7 @@ import { havePostgres } from "../../kit/servers/postgres.mjs";
 const oracle = fileURLToPath(new URL("../../../oracles/linked/oracle.mjs", import.meta.url));
 
 it.skipIf(!havePostgres || !haveGitea)(
-  "shows and applies seeded pull requests as -all does (skipped without PostgreSQL and Gitea)",
+  "shows and applies seeded pull requests as -all does (needs PostgreSQL and Gitea)",
   { timeout: 600_000, tags: ["sampled"] },
   async ({ signal }) => {
     const flags = ["--cases=2", "--workspaces=3", "--kinds=two changed roots,new output with its reader"];

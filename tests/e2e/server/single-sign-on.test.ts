@@ -8,7 +8,7 @@ import { startIdentityProvider } from "../../support/identity-provider.js";
 import { RunServer, resource, until } from "../../support/run-server.js";
 import { cleanEnvironment, haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 
-describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (skipped without PostgreSQL and Chromium)", () => {
+describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL and Chromium)", () => {
   const groups = new Map([["dana", ["platform"]]]);
   const newTab = useBrowser();
   let provider: Awaited<ReturnType<typeof startIdentityProvider>>;

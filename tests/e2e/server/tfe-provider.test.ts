@@ -113,7 +113,7 @@ resource "tfe_workspace_run" "first" {
 `;
 
 describe.skipIf(!havePostgres || !haveGitea || !mirror)(
-  "the tfe provider (skipped without PostgreSQL, Gitea and LANDFORM_TFE_MIRROR)",
+  "the tfe provider (needs PostgreSQL, Gitea and LANDFORM_TFE_MIRROR)",
   () => {
     const server = useRunServer();
 

@@ -139,7 +139,7 @@ describe("encryption of states and plans", () => {
   });
 });
 
-describe.skipIf(!haveTofu)("encryption, in turns with the real tofu (skipped where it is not installed)", () => {
+describe.skipIf(!haveTofu)("encryption, in turns with the real tofu (needs tofu)", () => {
   it("shares states", async () => {
     const box = sandbox(project(settings(encryptAll)));
     const theirs = (...argv: readonly string[]) => box.tofu(argv);

@@ -71,7 +71,7 @@ function untimed(report: string): string {
 }
 
 describe("test -junit-xml", () => {
-  it.skipIf(!haveTerraform)("writes what the real terraform writes (skipped where there is none)", async () => {
+  it.skipIf(!haveTerraform)("writes what the real terraform writes (needs terraform)", async () => {
     const box = sandbox(files);
     box.terraform(["init"]);
     box.terraform(["test", "-junit-xml=theirs.xml"]);

@@ -98,7 +98,7 @@ provider "terraform" {}
 `,
 };
 
-describe.skipIf(!haveTerraform)("test, beside the real terraform (skipped where there is none)", () => {
+describe.skipIf(!haveTerraform)("test, beside the real terraform (needs terraform)", () => {
   it.each(Object.entries(cases))("tells of %s as it does", async (_, text) => {
     const box = sandbox({ "main.tf": module, "a.tftest.hcl": text });
     const theirs = box.terraform(["test", "-no-color"]);

@@ -84,7 +84,7 @@ run "x" {
 `,
 };
 
-describe.skipIf(!haveTerraform)("runs of tests, beside the real terraform (skipped where there is none)", () => {
+describe.skipIf(!haveTerraform)("runs of tests, beside the real terraform (needs terraform)", () => {
   it.each(Object.entries(cases))("%s", async (_, text) => {
     const box = sandbox({ ...files, "a.tftest.hcl": text });
     box.terraform(["init"]);

@@ -49,7 +49,7 @@ const stable = (text: string): string =>
 
 describe("test -json -verbose", () => {
   it.skipIf(!haveTerraform)(
-    "tells plans and states as the real terraform does (skipped where there is none)",
+    "tells plans and states as the real terraform does (needs terraform)",
     async () => {
       const box = sandbox(files);
       box.terraform(["init"]);

@@ -160,7 +160,7 @@ describe("Terraform and OpenTofu", () => {
     output("big", fn.tostring(2n ** 64n));`;
 
   it.skipIf(!haveTerraform || !haveTofu)(
-    "are stopped until synth, then plan nothing (skipped without them)",
+    "are stopped until synth, then plan nothing (needs LANDFORM_CDKTF)",
     async () => {
       const box = sandbox({ "main.tf.ts": program });
       await succeed(box, ...apply);

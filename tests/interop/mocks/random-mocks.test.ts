@@ -14,7 +14,7 @@ const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 const isLongRun = process.env.LANDFORM_CASES !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
-describe.each(references)("mocks of random schemas beside $dialect (skipped without it)", (reference) => {
+describe.each(references)("mocks of random schemas beside $dialect (needs $dialect)", (reference) => {
   it.skipIf(!reference.isInstalled).for(seeds)("seed %i", async (seed, { skip }) => {
     const types = [`gen_s${seed}_0`, `gen_s${seed}_1`];
     const schemas = new Map(types.map((type) => [type, randomSchema(createChoices(`schema ${type}`))]));

@@ -18,7 +18,7 @@ const count = Number(process.env.LANDFORM_CASES ?? 40);
 const compared = names === undefined ? references.slice(0, 1) : references;
 const runs = names === undefined ? ["create"] : ["create", "again"];
 
-describe.each(names ?? ["aws"])("a mock of the provider %s (skipped without it, or without the tool)", (name) => {
+describe.each(names ?? ["aws"])("a mock of the provider %s (needs that provider, and terraform or tofu)", (name) => {
   const home = path.join(providerMirror, "registry.terraform.io", "hashicorp", name);
   const isInstalled = existsSync(home);
   let configs: ReadonlyMap<string, object>;

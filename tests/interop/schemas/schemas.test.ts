@@ -14,7 +14,7 @@ const firstSeed = Number(process.env.LANDFORM_SEED ?? 3);
 const isLongRun = process.env.LANDFORM_CASES !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
-describe.skipIf(!haveSameTerraform())("random schemas beside the real terraform (skipped without it)", () => {
+describe.skipIf(!haveSameTerraform())("random schemas beside the real terraform (needs terraform)", () => {
   it.for(seeds)("seed %i", async (seed, { skip }) => {
     const playground = mkdtempSync(path.join(tmpdir(), "landform-schemas-"));
     onTestFinished(() => removeDirectory(playground));

@@ -13,7 +13,7 @@ const count = Number(process.env.LANDFORM_CASES ?? 1);
 const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
 describe.skipIf(!haveSameTerraform())(
-  "refactoring a root with several environments (skipped without terraform)",
+  "refactoring a root with several environments (needs terraform)",
   () => {
     const totals: Record<string, number> = {};
     const add = (what: string): void => {

@@ -22,7 +22,7 @@ import { render } from "./render.js";
 const stackCount = Number(process.env.LANDFORM_CASES ?? 4);
 
 const fixtures = inject("fixtures");
-const title = "the editor's values on random stacks (skipped without terraform or the fixtures)";
+const title = "the editor's values on random stacks (needs terraform and Go)";
 
 describe.skipIf(fixtures === "" || !haveSameTerraform())(title, () => {
   let stage = "";

@@ -18,7 +18,7 @@ const count = Number(process.env.LANDFORM_CASES ?? 2);
 const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
 const fixtures = inject("fixtures");
-const absent = "skipped where terraform is not installed or fixtures can't be built";
+const absent = "needs terraform and Go";
 let playground = "";
 
 describe.skipIf(fixtures === "" || !haveSameTerraform())(`refactoring random stacks in the editor (${absent})`, () => {

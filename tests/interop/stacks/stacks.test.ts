@@ -17,7 +17,7 @@ const otherCount = Number(process.env.LANDFORM_CASES ?? 1);
 
 const fixtures = inject("fixtures");
 const version = dialects.terraform.version;
-const absent = `skipped where terraform ${version} is not installed or fixtures can't be built`;
+const absent = `needs terraform ${version} and Go`;
 let playground = "";
 const stage = () => path.join(playground, "stage");
 

@@ -28,7 +28,7 @@ function terraform(configuration: string, ...args: string[]): string {
 }
 
 describe("functionsDocument", () => {
-  it.skipIf(!hasTerraform)("is what terraform prints (skipped where it is not installed)", () => {
+  it.skipIf(!hasTerraform)("is what terraform prints (needs terraform)", () => {
     const printed = execFileSync("terraform", ["metadata", "functions", "-json"], {
       env: environment,
       encoding: "utf8",
@@ -64,12 +64,12 @@ describe("diagnosticDocument", () => {
     blockContext: () => 'output "b"',
   };
 
-  it.skipIf(!hasTerraform)("is what terraform prints (skipped where it is not installed)", () => {
+  it.skipIf(!hasTerraform)("is what terraform prints (needs terraform)", () => {
     expect(formatValidation([diagnostic], sources)).toBe(terraform(configuration, "validate", "-json"));
   });
 
   it.skipIf(!hasTerraform)(
-    "has the types of templatestring that terraform has (skipped where it is not installed)",
+    "has the types of templatestring that terraform has (needs terraform)",
     () => {
       const text = 'output "b" {\n  value = templatestring("é", {})\n}\n';
       const printed = JSON.parse(terraform(text, "validate", "-json"));

@@ -213,7 +213,7 @@ function showState(): string {
   return formatDocument(value);
 }
 
-describe.skipIf(!hasTerraform)("show -json, byte for byte as terraform (skipped where it is not installed)", () => {
+describe.skipIf(!hasTerraform)("show -json, byte for byte as terraform (needs terraform)", () => {
   const vars = ["-var", "needed=n"];
 
   it.each([

@@ -94,7 +94,7 @@ describe("formatStateFile", () => {
     expect(formatStateFile(stateFileOf(source, dialects.tofu), "indented")).toBe(source);
   });
 
-  it.skipIf(terraform.status !== 0)("writes what terraform writes (skipped where it is not installed)", () => {
+  it.skipIf(terraform.status !== 0)("writes what terraform writes (needs terraform)", () => {
     expect(formatStateFile(stateFileOf(everything), "indented")).toBe(statePull(everything));
   });
 });

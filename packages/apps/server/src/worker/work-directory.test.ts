@@ -11,7 +11,7 @@ function longPath(): string {
   return path.join(parent, "run-0123456789abcdef");
 }
 
-describe.skipIf(process.platform === "win32")("a job's short path (skipped on Windows)", () => {
+describe.skipIf(process.platform === "win32")("a job's short path (needs Linux or macOS)", () => {
   it("is the same for the plan and the apply, and ends with the job", async () => {
     const directory = longPath();
     const job = () => withJobDirectory(directory, undefined, async (_, link) => [link, realpathSync(link)]);

@@ -12,7 +12,7 @@ it("makes what is missing and takes what is there", async () => {
   expect(existsSync(join(root, "a", "b"))).toBe(true);
 });
 
-it.skipIf(!existsSync("/proc/self"))("ends where nothing can be made (skipped without /proc)", async () => {
+it.skipIf(!existsSync("/proc/self"))("ends where nothing can be made (needs /proc)", async () => {
   await expect(makeDirectory("/proc/no/such", 0o755)).rejects.toMatchObject({ code: "ENOENT" });
 });
 

@@ -29,11 +29,11 @@ it("finds the first invalid byte", () => {
   expect([Buffer.from("é€"), Buffer.from([0xc3, 0xa9, 0xe9, 0x20])].map(firstInvalidByte)).toEqual([undefined, 2]);
 });
 
-it.skipIf(process.platform !== "linux")("stops reading an endless file (Linux only)", () => {
+it.skipIf(process.platform !== "linux")("stops reading an endless file (needs Linux)", () => {
   expect(readBounded("/dev/zero", 10).length).toBeGreaterThan(10);
 });
 
-it.skipIf(process.platform !== "linux")("opens a listed name that is not UTF-8 (Linux only)", () => {
+it.skipIf(process.platform !== "linux")("opens a listed name that is not UTF-8 (needs Linux)", () => {
   const directory = mkdtempSync(`${tmpdir()}/landform-text-`);
   onTestFinished(() => rmSync(directory, { recursive: true }));
   mkdirSync(Buffer.from(`${directory}/é`, "latin1"));

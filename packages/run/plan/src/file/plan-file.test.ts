@@ -103,7 +103,7 @@ async function rewrite(from: string, to: string): Promise<void> {
   writeFileSync(path.join(directory, to), bytes);
 }
 
-describe.skipIf(!hasTerraform)("plan files and the terraform program (skipped where it is not installed)", () => {
+describe.skipIf(!hasTerraform)("plan files and the terraform program (needs terraform)", () => {
   it.each([
     { name: "create", args: [] },
     { name: "targets and replace", args: ["-target=terraform_data.a", "-replace=terraform_data.a"] },

@@ -149,7 +149,7 @@ async function waitingApply(): Promise<ChildProcess> {
 }
 
 describe.skipIf(!hasTerraform)(
-  "the lock between us and the terraform program (skipped where it is not installed)",
+  "the lock between us and the terraform program (needs terraform)",
   () => {
     beforeEach(async () => {
       await writeFile(join(directory, "main.tf"), `resource "terraform_data" "a" {\n  input = 1\n}\n`);

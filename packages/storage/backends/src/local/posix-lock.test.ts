@@ -46,7 +46,7 @@ async function tryOnce(): Promise<string> {
 }
 
 describe("tryPosixLock", () => {
-  it.skipIf(find("perl") === undefined)("lets Perl take the lock (skipped where there is none)", async () => {
+  it.skipIf(find("perl") === undefined)("lets Perl take the lock (needs Perl)", async () => {
     await haveOnly(["perl"]);
     await expectExclusion();
   });
@@ -59,7 +59,7 @@ describe("tryPosixLock", () => {
     },
   );
 
-  it.skipIf(find("python3") === undefined)("lets Python hold the lock (skipped where there is none)", async () => {
+  it.skipIf(find("python3") === undefined)("lets Python hold the lock (needs python3)", async () => {
     await haveOnly(["python3", "bash", "sed"]);
     process.env.PATH = `${directory}${delimiter}/usr/bin${delimiter}/bin`;
     await writePerl("exit 0");

@@ -70,7 +70,7 @@ describe.skipIf(process.platform === "win32")("packRelease", () => {
   });
 
   it.skipIf(spawnSync("gpg-agent", ["--version"]).status !== 0)(
-    "signs the checksums (skipped without GnuPG)",
+    "signs the checksums (needs GnuPG)",
     { timeout: 30_000 },
     async () => {
       const env = { ...process.env, GNUPGHOME: root };
