@@ -1,27 +1,24 @@
 import { availableParallelism } from "node:os";
 import { defaultServerConditions, type Plugin } from "vite";
-import { defineConfig } from "vitest/config";
+import { defaultExclude, defineConfig } from "vitest/config";
 import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.mjs";
+import { leftOutFiles, runsLongTests } from "./tests/support/long-tests.js";
 import { SkipReasons } from "./tests/support/skip-reasons.js";
 
 // Each Node that a test starts would first parse these certificates, which takes longer than most commands. Only npm needs them.
 process.env.NPM_EXTRA_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-const units = {
-  include: ["packages/*/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"],
+const testsIn = (...folders: string[]) => folders.map((folder) => `${folder}/**/*.test.ts`);
+
+// Each project starts its own workers, which all import the sources again. So there are only two.
+const source = {
+  include: testsIn("packages/*/*/src", "providers/*/src", "tests/{conformance,equivalence,browser,manual}"),
   // Only the compiler can check an assertion about types, so those have files of their own.
   typecheck: { enabled: true, include: ["packages/*/*/src/**/*.test-d.ts"], tsconfig: "tests/tsconfig.types.json" },
 };
-const conformance = {
-  include: ["conformance", "equivalence", "browser", "manual"].map((name) => `tests/${name}/**/*.test.ts`),
-};
 const endToEnd = {
-  include: ["tests/e2e/**/*.test.ts", "tests/faults/**/*.test.ts"],
-  globalSetup: ["tests/build-once.ts"],
-};
-const interop = {
-  include: ["tests/interop/**/*.test.ts"],
+  include: testsIn("tests/{e2e,faults,interop}"),
   globalSetup: ["tests/build-once.ts", "tests/interop/build-fixtures.ts"],
 };
 
@@ -60,8 +57,8 @@ const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: {
 /** No test mocks a module, so files can share the modules that their worker has loaded. */
 const sharedWorkers = { isolate: false, setupFiles: ["tests/reset-process.ts", "tests/support/sampling.ts"] };
 
-/** `npm test` ends within ten minutes, so a test file that takes longer than about ten seconds gets this tag. */
-const long = { name: "long", description: "Runs only where CI is set.", skip: !process.env.CI };
+/** For a test file that takes more than about three seconds of processor time, if quicker tests touch its part and its guards. */
+const long = { name: "long", description: "Runs where CI is set, or when its file is named.", skip: !runsLongTests };
 
 /** For slow tests that depend on no other test. A guard, such as a test of secrets, approvals or access, never gets it. */
 const sampled = { name: "sampled", description: "Runs in a third of the commits, or with LANDFORM_ALL_CASES=1." };
@@ -69,7 +66,14 @@ const sampled = { name: "sampled", description: "Runs in a third of the commits,
 const project = (name: string, options: object) => ({
   plugins: [directExports, uncachedBrowserScripts],
   ssr: { resolve: { conditions } },
-  test: { name, ...patience, ...sharedWorkers, tags: [long, sampled], ...options },
+  test: {
+    name,
+    exclude: [...defaultExclude, ...leftOutFiles],
+    ...patience,
+    ...sharedWorkers,
+    tags: [long, sampled],
+    ...options,
+  },
 });
 
 export default defineConfig({
@@ -80,11 +84,6 @@ export default defineConfig({
     reporters: ["default", ...(process.env.GITHUB_ACTIONS ? ["github-actions"] : []), new SkipReasons()],
     coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },
     experimental: { fsModuleCache: true },
-    projects: [
-      project("units", units),
-      project("conformance", conformance),
-      project("interop", interop),
-      project("e2e", endToEnd),
-    ],
+    projects: [project("source", source), project("e2e", endToEnd)],
   },
 });

@@ -5,7 +5,6 @@ import { haveSuites } from "./suites.js";
 export function countAbsentCases(count: number): void {
   if (haveSuites) return;
   for (let number = 1; number <= count; number++) {
-    it(`case ${number} of ${count}`, ({ skip }) =>
-      skip("needs LANDFORM_SUITES"));
+    it(`case ${number} of ${count}`, ({ skip }) => skip("needs LANDFORM_SUITES"));
   }
 }

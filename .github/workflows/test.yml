@@ -69,7 +69,7 @@ jobs:
           go-version-file: tests/interop/fixtures/go.mod
           cache-dependency-path: tests/interop/fixtures/go.sum
       - if: runner.os == 'Windows'
-        run: npx vitest run --project e2e tests/e2e/windows
+        run: npx vitest run tests/e2e/windows
 
   image:
     name: Container images

@@ -18,28 +18,25 @@ const batchSize = 250;
 const dialect: Dialect = dialects.terraform;
 
 /** The values and types that variables get from their defaults, and errors, as the real program tells them. */
-describe.skipIf(!haveTerraform())(
-  "random conversions against the real terraform (needs terraform)",
-  () => {
-    it(`gives the same answers to ${runs} defaults of variables`, { timeout: 2 ** 31 - 1 }, async () => {
-      const conversions = randomConversions(runs, seed);
-      const counts = { value: 0, errors: 0, crash: 0 };
-      const differences: unknown[] = [];
-      for (let first = 0; first < conversions.length; first += batchSize) {
-        const batch = conversions.slice(first, first + batchSize);
-        const answers = ask(batch);
-        for (const [index, conversion] of batch.entries()) {
-          const theirs = answers[index] ?? { kind: "crash" };
-          const ours = await ourAnswer(conversion);
-          counts[theirs.kind]++;
-          if (!agrees(ours, theirs, () => ask([conversion])[0])) differences.push({ conversion, ours, theirs });
-        }
+describe.skipIf(!haveTerraform())("random conversions against the real terraform (needs terraform)", () => {
+  it(`gives the same answers to ${runs} defaults of variables`, { timeout: 2 ** 31 - 1 }, async () => {
+    const conversions = randomConversions(runs, seed);
+    const counts = { value: 0, errors: 0, crash: 0 };
+    const differences: unknown[] = [];
+    for (let first = 0; first < conversions.length; first += batchSize) {
+      const batch = conversions.slice(first, first + batchSize);
+      const answers = ask(batch);
+      for (const [index, conversion] of batch.entries()) {
+        const theirs = answers[index] ?? { kind: "crash" };
+        const ours = await ourAnswer(conversion);
+        counts[theirs.kind]++;
+        if (!agrees(ours, theirs, () => ask([conversion])[0])) differences.push({ conversion, ours, theirs });
       }
-      if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
-      expect(differences).toEqual([]);
-    });
-  },
-);
+    }
+    if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
+    expect(differences).toEqual([]);
+  });
+});
 
 function declarationOf({ constraint, value }: Conversion, name: string): string {
   return `variable "${name}" {\n  type    = ${constraint}\n  default = ${value}\n}\n`;

@@ -1,3 +1,4 @@
+// @module-tag long
 import path from "node:path";
 import { containsMarked, type Value, withoutMarksDeep } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
@@ -21,40 +22,37 @@ const batchSize = 250;
 
 /** Where the files are that expressions read. */
 /** Value, type and errors of random expressions, as the real program tells them. */
-describe.skipIf(!haveTerraform())(
-  "random expressions against the real terraform (needs terraform)",
-  () => {
-    const home = process.cwd();
-    beforeAll(() => process.chdir(vectorsDirectory));
-    afterAll(() => process.chdir(home));
+describe.skipIf(!haveTerraform())("random expressions against the real terraform (needs terraform)", () => {
+  const home = process.cwd();
+  beforeAll(() => process.chdir(vectorsDirectory));
+  afterAll(() => process.chdir(home));
 
-    it.each([
-      { of: "what is known", isPlan: false, expressions: randomExpressions(runs, seed, false) },
-      { of: "what a plan does not know yet, too", isPlan: true, expressions: randomExpressions(runs, seed, true) },
-      { of: "texts that functions read", isPlan: false, expressions: randomCalls(runs, seed) },
-    ])(`gives the same answers to ${runs} expressions of $of`, { timeout: 2 ** 31 - 1 }, ({ isPlan, expressions }) => {
-      const counts = { value: 0, errors: 0, crash: 0, left: 0 };
-      const differences: unknown[] = [];
-      for (const part of batchesOf(expressions)) {
-        const batch = part.map((expression) => ({ expression, ours: ourAnswer(expression, isPlan) }));
-        const comparable = batch.filter(({ ours }) => ours !== undefined);
-        counts.left += batch.length - comparable.length;
-        const answers = ask(
-          comparable.map(({ expression }) => expression),
-          isPlan,
-        );
-        for (const [index, { expression, ours }] of comparable.entries()) {
-          const theirs = answers[index] ?? { kind: "crash" };
-          counts[theirs.kind]++;
-          const askAgain = () => ask([expression], isPlan)[0];
-          if (!agrees(ours, theirs, askAgain)) differences.push({ expression, ours, theirs });
-        }
+  it.each([
+    { of: "what is known", isPlan: false, expressions: randomExpressions(runs, seed, false) },
+    { of: "what a plan does not know yet, too", isPlan: true, expressions: randomExpressions(runs, seed, true) },
+    { of: "texts that functions read", isPlan: false, expressions: randomCalls(runs, seed) },
+  ])(`gives the same answers to ${runs} expressions of $of`, { timeout: 2 ** 31 - 1 }, ({ isPlan, expressions }) => {
+    const counts = { value: 0, errors: 0, crash: 0, left: 0 };
+    const differences: unknown[] = [];
+    for (const part of batchesOf(expressions)) {
+      const batch = part.map((expression) => ({ expression, ours: ourAnswer(expression, isPlan) }));
+      const comparable = batch.filter(({ ours }) => ours !== undefined);
+      counts.left += batch.length - comparable.length;
+      const answers = ask(
+        comparable.map(({ expression }) => expression),
+        isPlan,
+      );
+      for (const [index, { expression, ours }] of comparable.entries()) {
+        const theirs = answers[index] ?? { kind: "crash" };
+        counts[theirs.kind]++;
+        const askAgain = () => ask([expression], isPlan)[0];
+        if (!agrees(ours, theirs, askAgain)) differences.push({ expression, ours, theirs });
       }
-      if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
-      expect(differences).toEqual([]);
-    });
-  },
-);
+    }
+    if (LANDFORM_CASES !== undefined) console.info(`seed ${seed}: ${JSON.stringify(counts)}`);
+    expect(differences).toEqual([]);
+  });
+});
 
 /** Nothing is evaluated where the syntax of anything is wrong, so that such expressions have batches of their own. */
 function batchesOf(expressions: readonly string[]): readonly (readonly string[])[] {

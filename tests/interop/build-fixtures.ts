@@ -14,7 +14,8 @@ declare module "vitest" {
 }
 
 /** Builds our Go providers, where there is a Go to build them; tests of them are skipped elsewhere. */
-export default function setup(project: TestProject): () => void {
+export default function setup(project: TestProject): (() => void) | undefined {
+  if (!project.vitest.state.getPaths().some((file) => file.includes("/tests/interop/"))) return undefined;
   const directory = mkdtempSync(path.join(tmpdir(), "landform-fixtures-"));
   const sources = path.join(path.dirname(fileURLToPath(import.meta.url)), "fixtures");
   const go = spawnSync("go", ["build", "-buildvcs=false", "-o", `${directory}/`, "./..."], {

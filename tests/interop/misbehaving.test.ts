@@ -158,102 +158,99 @@ function table(
 }
 
 /** Both programs run the same configuration with a provider that breaks a rule: they say, ask and keep the same. */
-describe.skipIf(fixtures === "" || !haveTerraform)(
-  "a provider that breaks rules (needs Go and terraform)",
-  () => {
-    const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
-    beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
-    afterAll(() => removeDirectory(providers));
+describe.skipIf(fixtures === "" || !haveTerraform)("a provider that breaks rules (needs Go and terraform)", () => {
+  const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
+  beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
+  afterAll(() => removeDirectory(providers));
 
-    it("dying during a create names the object that may exist", async () => {
-      const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));
-      expect(text).toContain("A new object for raw_thing.a may have been created");
-    });
+  it("dying during a create names the object that may exist", async () => {
+    const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));
+    expect(text).toContain("A new object for raw_thing.a may have been created");
+  });
 
-    it("names every object that may exist, even if errors are consolidated", async () => {
-      const configuration = 'resource "raw_thing" "a" {\n  count = 2\n  name = "one"\n}\n';
-      const step = { configuration, command: `${apply} -consolidate-errors`, breaks: "fail-ApplyResourceChange" };
-      const { text } = await traceOf("landform", providers, [inTofu(step)]);
-      expect(text.match(/(?<=A new object for )\S+/g)?.toSorted()).toEqual(["raw_thing.a[0]", "raw_thing.a[1]"]);
-    });
+  it("names every object that may exist, even if errors are consolidated", async () => {
+    const configuration = 'resource "raw_thing" "a" {\n  count = 2\n  name = "one"\n}\n';
+    const step = { configuration, command: `${apply} -consolidate-errors`, breaks: "fail-ApplyResourceChange" };
+    const { text } = await traceOf("landform", providers, [inTofu(step)]);
+    expect(text.match(/(?<=A new object for )\S+/g)?.toSorted()).toEqual(["raw_thing.a[0]", "raw_thing.a[1]"]);
+  });
 
-    it.each([
-      { breaks: "apply-write-only", steps: create, stored: { status: "tainted" } },
-      { breaks: "read-write-only", steps: again, stored: {} },
-    ])("$breaks: the dialect tofu keeps the object without the value", async ({ breaks, steps, stored }) => {
-      const { text, state } = await traceOf("landform", providers, steps(breaks).map(inTofu));
-      expect(text).toContain("Error: Invalid provider response");
-      expect(text).not.toContain("told");
-      expect(state).toMatchObject({ resources: [{ instances: [{ ...stored, attributes: { token: null } }] }] });
-    });
+  it.each([
+    { breaks: "apply-write-only", steps: create, stored: { status: "tainted" } },
+    { breaks: "read-write-only", steps: again, stored: {} },
+  ])("$breaks: the dialect tofu keeps the object without the value", async ({ breaks, steps, stored }) => {
+    const { text, state } = await traceOf("landform", providers, steps(breaks).map(inTofu));
+    expect(text).toContain("Error: Invalid provider response");
+    expect(text).not.toContain("told");
+    expect(state).toMatchObject({ resources: [{ instances: [{ ...stored, attributes: { token: null } }] }] });
+  });
 
-    it("a failed deletion leaves arguments sensitive in the dialect tofu", async () => {
-      const steps = [
-        ...once(thing.replace('"v"', 'sensitive("hush")'), ""),
-        ...once("", "error-ApplyResourceChange"),
-        { command: "plan" },
-      ];
-      const { text } = await traceOf("landform", providers, steps.map(inTofu));
-      expect(text.slice(text.indexOf("plan: 0"))).toMatch(/- value += \(sensitive value\)/);
-    });
+  it("a failed deletion leaves arguments sensitive in the dialect tofu", async () => {
+    const steps = [
+      ...once(thing.replace('"v"', 'sensitive("hush")'), ""),
+      ...once("", "error-ApplyResourceChange"),
+      { command: "plan" },
+    ];
+    const { text } = await traceOf("landform", providers, steps.map(inTofu));
+    expect(text.slice(text.indexOf("plan: 0"))).toMatch(/- value += \(sensitive value\)/);
+  });
 
-    it.each([
-      { name: "removed", configuration: "", stored: [{ attributes: { id: "one" } }] },
-      {
-        name: "deposed",
-        configuration: thing.replace('"one"', '"two"\n  lifecycle { create_before_destroy = true }'),
-        stored: [{ attributes: { id: "two" } }, { attributes: { id: "one" } }],
-      },
-    ])("a $name object that is upgraded to null stays in the state", async ({ configuration, stored }) => {
-      const steps = [
-        ...create(""),
-        { configuration, command: "plan -out=saved" },
-        { command: "apply saved", breaks: "upgrade-null" },
-      ];
-      const { text, state } = await traceOf("landform", providers, steps);
-      expect(text).toContain("Error: Invalid resource state upgrade");
-      expect(state).toMatchObject({ resources: [{ instances: stored }] });
-    });
+  it.each([
+    { name: "removed", configuration: "", stored: [{ attributes: { id: "one" } }] },
+    {
+      name: "deposed",
+      configuration: thing.replace('"one"', '"two"\n  lifecycle { create_before_destroy = true }'),
+      stored: [{ attributes: { id: "two" } }, { attributes: { id: "one" } }],
+    },
+  ])("a $name object that is upgraded to null stays in the state", async ({ configuration, stored }) => {
+    const steps = [
+      ...create(""),
+      { configuration, command: "plan -out=saved" },
+      { command: "apply saved", breaks: "upgrade-null" },
+    ];
+    const { text, state } = await traceOf("landform", providers, steps);
+    expect(text).toContain("Error: Invalid resource state upgrade");
+    expect(state).toMatchObject({ resources: [{ instances: stored }] });
+  });
 
-    it.each(["error-UpgradeResourceState", "fail-ReadResource", "exit-ReadResource"])(
-      "%s names an object without a block",
-      async (breaks) => {
-        const { text } = await traceOf("landform", providers, [...create(""), ...once("", breaks)]);
-        expect(text).toContain("This error is about raw_thing.a.");
-      },
-    );
+  it.each(["error-UpgradeResourceState", "fail-ReadResource", "exit-ReadResource"])(
+    "%s names an object without a block",
+    async (breaks) => {
+      const { text } = await traceOf("landform", providers, [...create(""), ...once("", breaks)]);
+      expect(text).toContain("This error is about raw_thing.a.");
+    },
+  );
 
-    it("importing an object of another type is refused", async () => {
-      const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
-      expect(text).toContain("Error: Provider produced invalid object");
-    });
+  it("importing an object of another type is refused", async () => {
+    const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
+    expect(text).toContain("Error: Provider produced invalid object");
+  });
 
-    it("importing several objects with an import block is refused", async () => {
-      const { text } = await traceOf("landform", providers, once(importing, "import-two"));
-      expect(text).toContain("Error: Multiple import states not supported");
-    });
+  it("importing several objects with an import block is refused", async () => {
+    const { text } = await traceOf("landform", providers, once(importing, "import-two"));
+    expect(text).toContain("Error: Multiple import states not supported");
+  });
 
-    it("importing several objects stores them all", async () => {
-      const steps = [{ configuration: thing, command: "import raw_thing.a one", breaks: "import-two" }];
+  it("importing several objects stores them all", async () => {
+    const steps = [{ configuration: thing, command: "import raw_thing.a one", breaks: "import-two" }];
+    const [ours, theirs] = await Promise.all([
+      traceOf("landform", providers, steps),
+      traceOf("terraform", providers, steps),
+    ]);
+    expect(ours.state).toMatchObject({ resources: [{ name: "a" }, { name: "a-1" }] });
+    // Terraform reads the objects in parallel.
+    const unordered = (trace: Trace) => ({ ...trace, text: withoutExplanations(trace.text).split("\n").sort() });
+    expect(unordered(ours)).toEqual(unordered(theirs));
+  });
+
+  for (const [name, steps] of Object.entries(cases))
+    it(name, { tags: aboutSecrets.test(name) ? [] : ["sampled"] }, async () => {
       const [ours, theirs] = await Promise.all([
         traceOf("landform", providers, steps),
         traceOf("terraform", providers, steps),
       ]);
-      expect(ours.state).toMatchObject({ resources: [{ name: "a" }, { name: "a-1" }] });
-      // Terraform reads the objects in parallel.
-      const unordered = (trace: Trace) => ({ ...trace, text: withoutExplanations(trace.text).split("\n").sort() });
-      expect(unordered(ours)).toEqual(unordered(theirs));
+      expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
+      expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
+      expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
     });
-
-    for (const [name, steps] of Object.entries(cases))
-      it(name, { tags: aboutSecrets.test(name) ? [] : ["sampled"] }, async () => {
-        const [ours, theirs] = await Promise.all([
-          traceOf("landform", providers, steps),
-          traceOf("terraform", providers, steps),
-        ]);
-        expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
-        expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
-        expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
-      });
-  },
-);
+});

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { platformOf } from "@landform/installer";

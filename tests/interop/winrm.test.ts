@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
 import { createSelfSigned } from "../../packages/plugins/provider-protocol/src/plugin/certificate.js";
 import { haveTerraform, normalized, sandbox } from "../support/sandbox.js";

@@ -1,4 +1,5 @@
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
+import { leftOutFiles, runsLongTests } from "./long-tests.js";
 
 /** Vitest only counts the skipped tests. This prints their number for each reason, after its summary. */
 export class SkipReasons implements Reporter {
@@ -13,24 +14,26 @@ export class SkipReasons implements Reporter {
     if (this.#vitest === undefined || this.#vitest.config.testNamePattern !== undefined) return;
     const skipped = modules.flatMap((module) => [...module.children.allTests("skipped")]);
     if (skipped.length > 0) this.#vitest.logger.log(describeSkips(skipped.map(reasonOf)));
+    if (leftOutFiles.length > 0)
+      this.#vitest.logger.log(`${leftOutFiles.length} files with the tag "long" were not loaded. CI=1 runs them.`);
   }
 }
 
 function reasonOf(test: TestCase): string {
   const result = test.result();
   if (result.state === "skipped" && result.note) return result.note;
-  if (!process.env.CI && test.tags.includes("long")) return 'has the tag "long"; CI=1 runs it';
+  if (!runsLongTests && test.tags.includes("long")) return 'has the tag "long"; CI=1 runs it';
   return reasonInTitle(test.fullName);
 }
 
 /** A test that can be skipped has `(needs ...)` in its title, or in that of a group around it. */
-export function reasonInTitle(fullName: string): string {
+function reasonInTitle(fullName: string): string {
   const needs = Array.from(fullName.matchAll(/\(needs ([^()]+)\)/g), ([, what]) => what);
   return needs.length > 0 ? `needs ${[...new Set(needs)].join(", and ")}` : "follows a failed hook, or gives no reason";
 }
 
 /** One line for each reason, the most frequent first. */
-export function describeSkips(reasons: readonly string[]): string {
+function describeSkips(reasons: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   const lines = [...counts]

@@ -30,7 +30,7 @@ async function typed(box: Sandbox, steps: readonly Step[]): Promise<string> {
   return stripVTControlCharacters(stdout).replaceAll("\r", "");
 }
 
-describe.skipIf(!haveScript)('console, in a terminal (needs script)', () => {
+describe.skipIf(!haveScript)("console, in a terminal (needs script)", () => {
   it("goes on after an error, and waits for the rest of an expression", async () => {
     const shown = await typed(sandbox(files), [
       ["> ", "nothing.x\r"],

@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, it } from "vitest";
 import { useOwnFolders } from "../../own-folder.js";

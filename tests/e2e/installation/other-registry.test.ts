@@ -1,3 +1,4 @@
+// @module-tag long
 import { realpathSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";

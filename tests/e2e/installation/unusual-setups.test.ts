@@ -1,3 +1,4 @@
+// @module-tag long
 import { chmodSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";

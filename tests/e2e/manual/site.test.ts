@@ -35,69 +35,66 @@ const questions = {
   "upgrade provider version": "guides/upgrading-modules-and-providers",
 };
 
-describe.skipIf(!haveBrowser || !isBuilt)(
-  'the site (needs Chromium, and "npm ci && npm run build" in site/)',
-  () => {
-    const openTab = useBrowser();
+describe.skipIf(!haveBrowser || !isBuilt)('the site (needs Chromium, and "npm ci && npm run build" in site/)', () => {
+  const openTab = useBrowser();
 
-    async function openSite(width = 1280) {
-      const tab = await openTab({ viewport: { width, height: 800 } });
-      await tab.page.route("http://localhost/**", (route) => {
-        const file = path.join(site, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
-        return existsSync(file) ? route.fulfill({ path: file }) : route.fulfill({ status: 404 });
-      });
-      await tab.page.goto("http://localhost/", { waitUntil: "networkidle" });
-      return tab;
+  async function openSite(width = 1280) {
+    const tab = await openTab({ viewport: { width, height: 800 } });
+    await tab.page.route("http://localhost/**", (route) => {
+      const file = path.join(site, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
+      return existsSync(file) ? route.fulfill({ path: file }) : route.fulfill({ status: 404 });
+    });
+    await tab.page.goto("http://localhost/", { waitUntil: "networkidle" });
+    return tab;
+  }
+
+  it.each([
+    { word: "import", want: "/docs/guides/importing.html#import-a-resource-with-an-import-block" },
+    { word: "rename", want: "/docs/guides/refactoring.html#rename-a-resource-or-move-it-into-a-module" },
+    { word: "lock", want: "/docs/guides/recovery.html#release-a-stuck-state-lock" },
+  ])("has the right section among the first results for $word", async ({ word, want }) => {
+    const { page, errors, requests } = await openSite();
+    await page.getByRole("button", { name: "Search" }).click();
+    await page.locator("#localsearch-input").fill(word);
+    const firstResults = () =>
+      page.locator("a.result").evaluateAll((links) => links.slice(0, 8).map((link) => link.getAttribute("href")));
+    await expect.poll(firstResults).toContain(want);
+
+    await page.locator(`a.result[href="${want}"]`).click();
+    await page.locator(`h2${want.slice(want.indexOf("#"))}`).waitFor();
+    expect(errors).toEqual([]);
+    expect(requests.filter((url) => !url.startsWith("http://localhost/"))).toEqual([]);
+  });
+
+  it("has the right page among the first three results for a whole question", async () => {
+    const { page } = await openSite();
+    await page.getByRole("button", { name: "Search" }).click();
+    const results = page.locator("a.result");
+    for (const [question, want] of Object.entries(questions)) {
+      await page.locator("#localsearch-input").fill("");
+      await expect.poll(() => results.count()).toBe(0);
+      await page.locator("#localsearch-input").fill(question);
+      await results.first().waitFor();
+      const addresses = await results.evaluateAll((links) => links.map((link) => link.getAttribute("href")));
+      const pages = addresses.map((address) => address.replace(/#.*/, ""));
+      expect.soft(pages.slice(0, 3), question).toContain(`/docs/${want}.html`);
+      expect.soft(pages.filter((address) => /contributing/i.test(address))).toEqual([]);
     }
+  });
 
-    it.each([
-      { word: "import", want: "/docs/guides/importing.html#import-a-resource-with-an-import-block" },
-      { word: "rename", want: "/docs/guides/refactoring.html#rename-a-resource-or-move-it-into-a-module" },
-      { word: "lock", want: "/docs/guides/recovery.html#release-a-stuck-state-lock" },
-    ])("has the right section among the first results for $word", async ({ word, want }) => {
-      const { page, errors, requests } = await openSite();
-      await page.getByRole("button", { name: "Search" }).click();
-      await page.locator("#localsearch-input").fill(word);
-      const firstResults = () =>
-        page.locator("a.result").evaluateAll((links) => links.slice(0, 8).map((link) => link.getAttribute("href")));
-      await expect.poll(firstResults).toContain(want);
+  it("colours the lines that a diff adds and removes", async () => {
+    const { page } = await openSite();
+    const colourOf = (text: string) =>
+      page.locator(".language-diff .line > span", { hasText: text }).evaluate((span) => getComputedStyle(span).color);
+    const colours = await Promise.all(["-replicas", "+replicas", "stage"].map(colourOf));
+    expect(new Set(colours).size).toBe(3);
+  });
 
-      await page.locator(`a.result[href="${want}"]`).click();
-      await page.locator(`h2${want.slice(want.indexOf("#"))}`).waitFor();
-      expect(errors).toEqual([]);
-      expect(requests.filter((url) => !url.startsWith("http://localhost/"))).toEqual([]);
-    });
-
-    it("has the right page among the first three results for a whole question", async () => {
-      const { page } = await openSite();
-      await page.getByRole("button", { name: "Search" }).click();
-      const results = page.locator("a.result");
-      for (const [question, want] of Object.entries(questions)) {
-        await page.locator("#localsearch-input").fill("");
-        await expect.poll(() => results.count()).toBe(0);
-        await page.locator("#localsearch-input").fill(question);
-        await results.first().waitFor();
-        const addresses = await results.evaluateAll((links) => links.map((link) => link.getAttribute("href")));
-        const pages = addresses.map((address) => address.replace(/#.*/, ""));
-        expect.soft(pages.slice(0, 3), question).toContain(`/docs/${want}.html`);
-        expect.soft(pages.filter((address) => /contributing/i.test(address))).toEqual([]);
-      }
-    });
-
-    it("colours the lines that a diff adds and removes", async () => {
-      const { page } = await openSite();
-      const colourOf = (text: string) =>
-        page.locator(".language-diff .line > span", { hasText: text }).evaluate((span) => getComputedStyle(span).color);
-      const colours = await Promise.all(["-replicas", "+replicas", "stage"].map(colourOf));
-      expect(new Set(colours).size).toBe(3);
-    });
-
-    it("fits the width of a phone, and has the navigation in a menu", async () => {
-      const { page } = await openSite(390);
-      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-      await page.getByRole("button", { name: "Menu" }).click();
-      await page.locator(".VPSidebar").getByRole("link", { name: "Tutorial" }).click();
-      await expect.poll(() => page.title()).toBe("Tutorial | landform");
-    });
-  },
-);
+  it("fits the width of a phone, and has the navigation in a menu", async () => {
+    const { page } = await openSite(390);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+    await page.getByRole("button", { name: "Menu" }).click();
+    await page.locator(".VPSidebar").getByRole("link", { name: "Tutorial" }).click();
+    await expect.poll(() => page.title()).toBe("Tutorial | landform");
+  });
+});

@@ -1,3 +1,4 @@
+// @module-tag long
 import { open } from "landform";
 import { expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";

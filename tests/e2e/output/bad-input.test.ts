@@ -315,17 +315,14 @@ describe("bad input", () => {
     expect(result.stderr).toBe("");
   });
 
-  it.skipIf(process.getuid?.() === 0)(
-    "says that a folder is read-only (needs a user other than root)",
-    async () => {
-      const box = sandbox({ "main.tf": one });
-      chmodSync(path.join(box.directory), 0o555);
-      const result = await box.run(["apply", "-auto-approve", "-no-color"]);
-      chmodSync(path.join(box.directory), 0o755);
-      expectForPeople(result);
-      expect(result.code).toBe(1);
-    },
-  );
+  it.skipIf(process.getuid?.() === 0)("says that a folder is read-only (needs a user other than root)", async () => {
+    const box = sandbox({ "main.tf": one });
+    chmodSync(path.join(box.directory), 0o555);
+    const result = await box.run(["apply", "-auto-approve", "-no-color"]);
+    chmodSync(path.join(box.directory), 0o755);
+    expectForPeople(result);
+    expect(result.code).toBe(1);
+  });
 });
 
 it.each([

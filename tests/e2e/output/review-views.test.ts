@@ -1,3 +1,4 @@
+// @module-tag long
 import { spawnSync } from "node:child_process";
 import { createServer } from "node:http";
 import { describe, expect, it, onTestFinished } from "vitest";

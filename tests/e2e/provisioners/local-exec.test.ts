@@ -8,7 +8,7 @@ function told(text: string): string {
   return shown.slice(shown.indexOf("terraform_data.a: Creating..."));
 }
 
-describe("local-exec", () => {
+describe("local-exec", { tags: ["long"] }, () => {
   it.for([
     { name: "output in pieces", text: `command = "printf a; sleep 0.3; printf 'b\\\\n\\\\n  c'"`, want: "):   c" },
     { name: "both outputs, in order", text: `command = "echo 1; echo 2 >&2; echo 3"`, want: "): 2" },

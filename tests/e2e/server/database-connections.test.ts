@@ -1,3 +1,4 @@
+// @module-tag long
 import { once } from "node:events";
 import { chownSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";

@@ -190,21 +190,24 @@ resource "terraform_data" "rule" { for_each = toset([terraform_data.route.id]) }
     expect(await mountId()).not.toBe(oldId);
   });
 
-  it.skipIf(!haveTerraform)("fails Terraform before it changes anything (needs terraform)", async ({ onTestFinished }) => {
-    const workspace = await server.workspace();
-    const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
-    const box = sandbox({ "main.tf": cloud + main, "landform.hcl": "rounds = true" }, onTestFinished);
-    const terraform = (...args: string[]) =>
-      box.run(args, { program: "terraform", env: { ...server.env, TF_CLI_ARGS: "-no-color" } });
-    await terraform("init");
-    expect((await box.run(["plan", "-out=saved"], { env: server.env })).code).toBe(0);
-    for (const argument of ["saved", "-auto-approve"]) {
-      const { code, stdout, stderr } = await terraform("apply", argument);
-      expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("This client cannot apply in rounds")]);
-    }
-    expect(server.sql(`SELECT count(*) FROM state_versions WHERE workspace_id = '${workspace.id}'`)).toBe("0");
-    expect((await terraform("apply", "-auto-approve", "-target=terraform_data.subnet")).code).toBe(0);
-  });
+  it.skipIf(!haveTerraform)(
+    "fails Terraform before it changes anything (needs terraform)",
+    async ({ onTestFinished }) => {
+      const workspace = await server.workspace();
+      const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
+      const box = sandbox({ "main.tf": cloud + main, "landform.hcl": "rounds = true" }, onTestFinished);
+      const terraform = (...args: string[]) =>
+        box.run(args, { program: "terraform", env: { ...server.env, TF_CLI_ARGS: "-no-color" } });
+      await terraform("init");
+      expect((await box.run(["plan", "-out=saved"], { env: server.env })).code).toBe(0);
+      for (const argument of ["saved", "-auto-approve"]) {
+        const { code, stdout, stderr } = await terraform("apply", argument);
+        expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("This client cannot apply in rounds")]);
+      }
+      expect(server.sql(`SELECT count(*) FROM state_versions WHERE workspace_id = '${workspace.id}'`)).toBe("0");
+      expect((await terraform("apply", "-auto-approve", "-target=terraform_data.subnet")).code).toBe(0);
+    },
+  );
 
   it("lists a workspace as half applied after a discarded round or a canceled apply", async () => {
     const workspace = await server.workspace({ name: "halfway" });

@@ -177,48 +177,42 @@ output "list" { value = ["one"] }`;
     expect(await failure(workspace)).toContain("cannot be part of an identity token's subject");
   });
 
-  it.skipIf(!isOnPath("vault"))(
-    "signs in to Vault with the role of its phase (needs Vault)",
-    async (context) => {
-      const address = `127.0.0.1:${await freePort()}`;
-      const vault = (route: string, body?: object, token = "root") =>
-        fetch(`http://${address}/v1/${route}`, {
-          headers: { "X-Vault-Token": token },
-          ...(body && { method: "POST", body: JSON.stringify(body) }),
-        });
-      const flags = ["-dev", "-dev-no-store-token", "-dev-root-token-id=root", `-dev-listen-address=${address}`];
-      context.onTestFinished(
-        await startProgram(
-          ["vault", "server", ...flags],
-          async () => (await vault("sys/auth/jwt", { type: "jwt" })).ok,
-        ),
-      );
-      const ca = readFileSync(path.join(server.directory, "tls.crt"), "utf8");
-      const trust = { oidc_discovery_url: server.url, oidc_discovery_ca_pem: ca, bound_issuer: server.url };
-      expect((await vault("auth/jwt/config", trust)).status).toBe(204);
-      const workspace = await server.workspace();
-      for (const phase of ["plan", "apply"])
-        await vault(`auth/jwt/role/${phase}`, {
-          role_type: "jwt",
-          user_claim: "terraform_full_workspace",
-          bound_audiences: ["vault.workload.identity"],
-          bound_claims_type: "glob",
-          bound_claims: { sub: `organization:default:project:*:workspace:${workspace.name}:run_phase:${phase}` },
-          token_ttl: 600,
-        });
-      await server.setEnvironment(workspace, {
-        TFC_VAULT_PROVIDER_AUTH: "true",
-        TFC_VAULT_ADDR: `http://${address}`,
-        TFC_VAULT_RUN_ROLE: "apply",
+  it.skipIf(!isOnPath("vault"))("signs in to Vault with the role of its phase (needs Vault)", async (context) => {
+    const address = `127.0.0.1:${await freePort()}`;
+    const vault = (route: string, body?: object, token = "root") =>
+      fetch(`http://${address}/v1/${route}`, {
+        headers: { "X-Vault-Token": token },
+        ...(body && { method: "POST", body: JSON.stringify(body) }),
       });
-      expect(await failure(workspace, { "plan-only": true })).toMatch(/Vault with the role "apply".*claim \\"sub\\"/);
+    const flags = ["-dev", "-dev-no-store-token", "-dev-root-token-id=root", `-dev-listen-address=${address}`];
+    context.onTestFinished(
+      await startProgram(["vault", "server", ...flags], async () => (await vault("sys/auth/jwt", { type: "jwt" })).ok),
+    );
+    const ca = readFileSync(path.join(server.directory, "tls.crt"), "utf8");
+    const trust = { oidc_discovery_url: server.url, oidc_discovery_ca_pem: ca, bound_issuer: server.url };
+    expect((await vault("auth/jwt/config", trust)).status).toBe(204);
+    const workspace = await server.workspace();
+    for (const phase of ["plan", "apply"])
+      await vault(`auth/jwt/role/${phase}`, {
+        role_type: "jwt",
+        user_claim: "terraform_full_workspace",
+        bound_audiences: ["vault.workload.identity"],
+        bound_claims_type: "glob",
+        bound_claims: { sub: `organization:default:project:*:workspace:${workspace.name}:run_phase:${phase}` },
+        token_ttl: 600,
+      });
+    await server.setEnvironment(workspace, {
+      TFC_VAULT_PROVIDER_AUTH: "true",
+      TFC_VAULT_ADDR: `http://${address}`,
+      TFC_VAULT_RUN_ROLE: "apply",
+    });
+    expect(await failure(workspace, { "plan-only": true })).toMatch(/Vault with the role "apply".*claim \\"sub\\"/);
 
-      await server.setEnvironment(workspace, { TFC_VAULT_PLAN_ROLE: "plan" });
-      const lookUp = 'curl -sS --noproxy "*" -H "X-Vault-Token: $VAULT_TOKEN" $VAULT_ADDR/v1/auth/token/lookup-self';
-      await server.apply(workspace, capture(lookUp));
-      const { data } = JSON.parse(atob((await outputsOf(workspace)).result));
-      expect(data.meta.role).toBe("apply");
-      expect((await vault("auth/token/lookup-self", undefined, data.id)).status).toBe(403);
-    },
-  );
+    await server.setEnvironment(workspace, { TFC_VAULT_PLAN_ROLE: "plan" });
+    const lookUp = 'curl -sS --noproxy "*" -H "X-Vault-Token: $VAULT_TOKEN" $VAULT_ADDR/v1/auth/token/lookup-self';
+    await server.apply(workspace, capture(lookUp));
+    const { data } = JSON.parse(atob((await outputsOf(workspace)).result));
+    expect(data.meta.role).toBe("apply");
+    expect((await vault("auth/token/lookup-self", undefined, data.id)).status).toBe(403);
+  });
 });

@@ -1,3 +1,4 @@
+// @module-tag long
 import { writeFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { attr, defineProvider, defineResource } from "@landform/provider-sdk";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
 import { withoutExplanations } from "../../support/without-explanations.js";
@@ -48,16 +49,13 @@ const stable = (text: string): string =>
     .replaceAll(/"elapsed":\d+/g, '"elapsed":0');
 
 describe("test -json -verbose", () => {
-  it.skipIf(!haveTerraform)(
-    "tells plans and states as the real terraform does (needs terraform)",
-    async () => {
-      const box = sandbox(files);
-      box.terraform(["init"]);
-      const theirs = box.terraform(["test", "-json", "-verbose"]);
-      const ours = await box.run(["test", "-json", "-verbose"], { dialect: "terraform" });
-      expect(withoutExplanations(stable(ours.stdout))).toBe(withoutExplanations(stable(theirs.stdout)));
-    },
-  );
+  it.skipIf(!haveTerraform)("tells plans and states as the real terraform does (needs terraform)", async () => {
+    const box = sandbox(files);
+    box.terraform(["init"]);
+    const theirs = box.terraform(["test", "-json", "-verbose"]);
+    const ours = await box.run(["test", "-json", "-verbose"], { dialect: "terraform" });
+    expect(withoutExplanations(stable(ours.stdout))).toBe(withoutExplanations(stable(theirs.stdout)));
+  });
 
   it("tells the documents of show in OpenTofu's dialect, and what was compared", async () => {
     const box = sandbox(files);

@@ -1,3 +1,4 @@
+// @module-tag long
 // An archive as an asset: private files, the cache and equal bytes.
 import { chmodSync, cpSync, readdirSync, statSync, utimesSync } from "node:fs";
 import path from "node:path";

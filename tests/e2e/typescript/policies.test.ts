@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from "vitest";
 import { read } from "../../manual/repository.js";
 import { librarySandbox, runProgram } from "../../support/library-program.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { open } from "landform";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { call, object, output, snapshot, variable, withReleases } from "./upgrade-setting.js";
@@ -25,7 +26,7 @@ async function verdictOfPlan(project) {
   return isAtRisk ? "at_risk" : plan.hasChanges ? "updates" : "no_change";
 }
 
-describe("a module's new release", { tags: ["long"] }, () => {
+describe("a module's new release", () => {
   it.each([
     {
       name: "changes nothing",

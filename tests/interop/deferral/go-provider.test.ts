@@ -1,3 +1,4 @@
+// @module-tag long
 import path from "node:path";
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { invariant } from "@landform/diagnostics";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { serveForReattach } from "@landform/provider-protocol/serve";

@@ -12,53 +12,49 @@ import { randomDeployment } from "./random-environments.js";
 const count = Number(process.env.LANDFORM_CASES ?? 1);
 const firstSeed = Number(process.env.LANDFORM_SEED ?? 0);
 
-describe.skipIf(!haveSameTerraform())(
-  "refactoring a root with several environments (needs terraform)",
-  () => {
-    const totals: Record<string, number> = {};
-    const add = (what: string): void => {
-      totals[what] = (totals[what] ?? 0) + 1;
-    };
-    afterAll(() => {
-      if (process.env.LANDFORM_CASES) console.log(totals);
-      expect(totals.Turn).toBeGreaterThan(0);
-    });
+describe.skipIf(!haveSameTerraform())("refactoring a root with several environments (needs terraform)", () => {
+  const totals: Record<string, number> = {};
+  const add = (what: string): void => {
+    totals[what] = (totals[what] ?? 0) + 1;
+  };
+  afterAll(() => {
+    if (process.env.LANDFORM_CASES) console.log(totals);
+    expect(totals.Turn).toBeGreaterThan(0);
+  });
 
-    it.for(Array.from({ length: count }, (_, index) => firstSeed + index))(
-      "makes Terraform plan only moves in root %d",
-      async (seed) => {
-        const random = createRandom(seed);
-        const { files, environments } = randomDeployment(random);
-        const box = sandbox(files);
-        const edited = await editFiles(files);
-        const terraform = async (name: string, ...args: string[]): Promise<string> => {
-          const [, variable = "", value] = /(TF_VAR_\w+)='(.*)'/.exec(edited.texts["deploy.sh"] ?? "") ?? [];
-          const env = {
-            ...cleanEnvironment(),
-            TF_WORKSPACE: name,
-            ...(name === "prod" && value && { [variable]: value }),
-          };
-          return (await promisify(execFile)("terraform", args, { cwd: box.directory, env })).stdout;
+  it.for(Array.from({ length: count }, (_, index) => firstSeed + index))(
+    "makes Terraform plan only moves in root %d",
+    async (seed) => {
+      const random = createRandom(seed);
+      const { files, environments } = randomDeployment(random);
+      const box = sandbox(files);
+      const edited = await editFiles(files);
+      const terraform = async (name: string, ...args: string[]): Promise<string> => {
+        const [, variable = "", value] = /(TF_VAR_\w+)='(.*)'/.exec(edited.texts["deploy.sh"] ?? "") ?? [];
+        const env = {
+          ...cleanEnvironment(),
+          TF_WORKSPACE: name,
+          ...(name === "prod" && value && { [variable]: value }),
         };
-        await terraform("default", "get");
-        for (const name of environments)
-          await terraform(name, "apply", "-auto-approve", `-var-file=envs/${name}.tfvars`);
+        return (await promisify(execFile)("terraform", args, { cwd: box.directory, env })).stdout;
+      };
+      await terraform("default", "get");
+      for (const name of environments) await terraform(name, "apply", "-auto-approve", `-var-file=envs/${name}.tfvars`);
 
-        for await (const done of refactorings(edited, random)) {
-          add(done.split(" ")[0] ?? "");
-          if (done.startsWith("Withheld")) continue;
-          box.write(edited.texts);
-          for (const name of environments) {
-            const story = [`${name} after: ${done}`, ...Object.entries(edited.texts).flat()].join("\n");
-            const plan = await terraform(name, "plan", "-no-color", `-var-file=envs/${name}.tfvars`).catch(String);
-            expect(plan, story).toMatch(/No changes|Plan: 0 to add, 0 to change, 0 to destroy/);
-            add("plans");
-          }
+      for await (const done of refactorings(edited, random)) {
+        add(done.split(" ")[0] ?? "");
+        if (done.startsWith("Withheld")) continue;
+        box.write(edited.texts);
+        for (const name of environments) {
+          const story = [`${name} after: ${done}`, ...Object.entries(edited.texts).flat()].join("\n");
+          const plan = await terraform(name, "plan", "-no-color", `-var-file=envs/${name}.tfvars`).catch(String);
+          expect(plan, story).toMatch(/No changes|Plan: 0 to add, 0 to change, 0 to destroy/);
+          add("plans");
         }
-      },
-    );
-  },
-);
+      }
+    },
+  );
+});
 
 /** Try to convert each `count` and to extract from guarded places, and rename a variable. Yields what was done. */
 async function* refactorings({ texts, messages, actions, apply, rename }: EditedFiles, random: Random) {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it, vi } from "vitest";
 import { object, repository, root } from "../testdata/repository.js";
 

@@ -1,3 +1,4 @@
+// @module-tag long
 // What `adopt` does with the facts that it has about single types, on a small imitation of the AWS provider.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { attr, defineDataSource, defineProvider, defineResource, types } from "@landform/provider-sdk";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The quick part of the oracle in oracles/drift: apply other inputs, restore the files and the state, and keep the drift.
 
 import { expect, it } from "vitest";

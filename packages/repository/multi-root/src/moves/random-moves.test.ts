@@ -1,3 +1,4 @@
+// @module-tag long
 // Splits and merges random stacks. A copy of all states after each write stands for a kill at that point.
 // LANDFORM_CASES=200 runs the long form.
 import { execFile, spawnSync } from "node:child_process";

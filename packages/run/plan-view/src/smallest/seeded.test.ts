@@ -1,3 +1,4 @@
+// @module-tag long
 // Random edits of nested values. LANDFORM_DIFF_SEEDS sets their number.
 import { dynamic, setOf } from "@landform/cty";
 import { plain } from "@landform/diagnostics";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { exec, execSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";

@@ -148,59 +148,56 @@ async function waitingApply(): Promise<ChildProcess> {
   return apply;
 }
 
-describe.skipIf(!hasTerraform)(
-  "the lock between us and the terraform program (needs terraform)",
-  () => {
-    beforeEach(async () => {
-      await writeFile(join(directory, "main.tf"), `resource "terraform_data" "a" {\n  input = 1\n}\n`);
-      expect(runTerraform("init").code).toBe(0);
-    });
+describe.skipIf(!hasTerraform)("the lock between us and the terraform program (needs terraform)", () => {
+  beforeEach(async () => {
+    await writeFile(join(directory, "main.tf"), `resource "terraform_data" "a" {\n  input = 1\n}\n`);
+    expect(runTerraform("init").code).toBe(0);
+  });
 
-    it("keeps terraform out while we hold it", async () => {
-      const store = createStore();
-      await store.tryLock(info);
-      const refused = runTerraform("plan", "-no-color");
-      expect(refused.code).toBe(1);
-      expect(refused.output).toContain("Error acquiring the state lock");
-      expect(refused.output).toContain(info.id);
-      await store.unlock(info.id);
-      expect(runTerraform("plan", "-no-color").code).toBe(0);
-    });
+  it("keeps terraform out while we hold it", async () => {
+    const store = createStore();
+    await store.tryLock(info);
+    const refused = runTerraform("plan", "-no-color");
+    expect(refused.code).toBe(1);
+    expect(refused.output).toContain("Error acquiring the state lock");
+    expect(refused.output).toContain(info.id);
+    await store.unlock(info.id);
+    expect(runTerraform("plan", "-no-color").code).toBe(0);
+  });
 
-    it("keeps us out while terraform holds it", async () => {
-      const apply = await waitingApply();
-      const attempt = await createStore().tryLock(info);
-      expect(attempt).toMatchObject({ kind: "held", holder: { operation: "OperationTypeApply" } });
-      apply.stdin?.end("no\n");
-      await once(apply, "exit");
-      const store = createStore();
-      expect(await store.tryLock(info)).toMatchObject({ kind: "locked" });
-      await store.unlock(info.id);
-    });
+  it("keeps us out while terraform holds it", async () => {
+    const apply = await waitingApply();
+    const attempt = await createStore().tryLock(info);
+    expect(attempt).toMatchObject({ kind: "held", holder: { operation: "OperationTypeApply" } });
+    apply.stdin?.end("no\n");
+    await once(apply, "exit");
+    const store = createStore();
+    expect(await store.tryLock(info)).toMatchObject({ kind: "locked" });
+    await store.unlock(info.id);
+  });
 
-    it("lets a terraform that waited see what we wrote", async () => {
-      expect(runTerraform("apply", "-auto-approve").code).toBe(0);
-      const store = createStore();
-      await store.tryLock(info);
-      const { value: content } = await store.read();
-      const apply = spawn(terraform, ["apply", "-auto-approve", "-no-color", "-lock-timeout=20s"], {
-        cwd: directory,
-        env: environment,
-      });
-      let output = "";
-      apply.stdout.setEncoding("utf8").on("data", (text: string) => {
-        output += text;
-      });
-      await once(apply.stdout, "data");
-      const changed = Buffer.from(content ?? [])
-        .toString()
-        .replace(/"serial": \d+/, '"serial": 40')
-        .replaceAll('"value": 1', '"value": 7');
-      await store.write(Buffer.from(changed));
-      await store.unlock(info.id);
-      await once(apply, "exit");
-      expect(output).toContain("7 -> 1");
-      expect(await readFile(path, "utf8")).toMatch(/"serial": 4[1-9]/);
+  it("lets a terraform that waited see what we wrote", async () => {
+    expect(runTerraform("apply", "-auto-approve").code).toBe(0);
+    const store = createStore();
+    await store.tryLock(info);
+    const { value: content } = await store.read();
+    const apply = spawn(terraform, ["apply", "-auto-approve", "-no-color", "-lock-timeout=20s"], {
+      cwd: directory,
+      env: environment,
     });
-  },
-);
+    let output = "";
+    apply.stdout.setEncoding("utf8").on("data", (text: string) => {
+      output += text;
+    });
+    await once(apply.stdout, "data");
+    const changed = Buffer.from(content ?? [])
+      .toString()
+      .replace(/"serial": \d+/, '"serial": 40')
+      .replaceAll('"value": 1', '"value": 7');
+    await store.write(Buffer.from(changed));
+    await store.unlock(info.id);
+    await once(apply, "exit");
+    expect(output).toContain("7 -> 1");
+    expect(await readFile(path, "utf8")).toMatch(/"serial": 4[1-9]/);
+  });
+});
