@@ -78,8 +78,8 @@ const project = (name: string, options: object) => ({
 
 export default defineConfig({
   test: {
-    // Many tests wait for servers and timers, so one more worker than cores keeps the cores busy.
-    maxWorkers: availableParallelism() + 1,
+    // Many long tests wait for servers and timers, so one more worker than cores keeps the cores busy.
+    maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
     globalSetup: ["tests/support/choose-sample.ts"],
     reporters: ["default", ...(process.env.GITHUB_ACTIONS ? ["github-actions"] : []), new SkipReasons()],
     coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },

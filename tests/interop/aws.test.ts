@@ -5,7 +5,7 @@ import { type MotoServer, startMoto } from "../kit/servers/moto.mjs";
 import { objectOf, resourceOf, toJson } from "./provider-under-test.js";
 import { awsExecutable, haveAws } from "./real-services.js";
 
-describe.skipIf(!haveAws)("the AWS provider on protocol 5 (needs that provider and moto_server)", () => {
+describe.skipIf(!haveAws)("the AWS provider on protocol 5 (needs LANDFORM_TEST_MIRROR and moto_server)", () => {
   let moto: MotoServer;
   let provider: Provider;
   beforeAll(async () => {

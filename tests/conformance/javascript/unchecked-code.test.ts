@@ -1,3 +1,4 @@
+// @module-tag long
 // Code that landform does not check: the text of eval, and what a package runs by itself.
 import { expect, it } from "vitest";
 import { folderWith, inLandform, inNode, ways } from "./run-modules.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { dialects } from "landform/dialects";
 import { describe, expect, it } from "vitest";
 import { haveTerraform, haveTofu, sandbox } from "../../support/sandbox.js";

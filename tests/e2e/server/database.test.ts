@@ -1,3 +1,4 @@
+// @module-tag long
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { migrations } from "../../../packages/apps/server/src/database/migrations.js";

@@ -22,7 +22,7 @@ const has = (program, ...args) => spawnSync(program, args).status === 0;
 /** Why Windows programs cannot run here; undefined if they can. */
 export const withoutWindows = (() => {
   if (isNative) return undefined;
-  if (!existsSync(windowsNode)) return "LANDFORM_WINDOWS_NODE does not name a node.exe";
+  if (!existsSync(windowsNode)) return "needs LANDFORM_WINDOWS_NODE";
   return has("wine", "--version") ? undefined : "wine is not installed";
 })();
 

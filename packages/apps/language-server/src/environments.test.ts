@@ -1,3 +1,4 @@
+// @module-tag long
 import { writeFile } from "node:fs/promises";
 import { describe, expect, it, vi } from "vitest";
 import type { InlayHint, Location, PublishDiagnosticsParams } from "vscode-languageserver";

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { Diagnostic, SourcePosition, SourceRange } from "@landform/diagnostics";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

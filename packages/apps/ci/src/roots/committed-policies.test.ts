@@ -4,7 +4,7 @@ import { object, repository, root } from "../testdata/repository.js";
 
 const hasConftest = spawnSync("conftest", ["--version"]).status === 0;
 
-it.skipIf(!hasConftest)("runs conftest, if it is on the PATH, with the rules of the base branch", async () => {
+it.skipIf(!hasConftest)("runs conftest with the rules of the base branch (needs conftest)", async () => {
   const banning = (name: string) => ({
     ".landform/policies/rules/a.rego": `package main
       deny contains c.address if { some c in input.resource_changes; c.name == "${name}" }`,

@@ -1,3 +1,4 @@
+// @module-tag long
 import { attr, Deferral, defineProvider, isUnknown, withClient } from "@landform/provider-sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { temporaryDirectory } from "../../../../../tests/kit/directories.mjs";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { attr, block, defineDataSource, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { memoryBackend, open } from "landform";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { describe, expect, it } from "vitest";
 import type { OperationContext, PlanRequest } from "../../operation.js";
