@@ -18,7 +18,7 @@ export default function setup(project: TestProject): (() => void) | undefined {
   if (!project.vitest.state.getPaths().some((file) => file.includes("/tests/interop/"))) return undefined;
   const directory = mkdtempSync(path.join(tmpdir(), "landform-fixtures-"));
   const sources = path.join(path.dirname(fileURLToPath(import.meta.url)), "fixtures");
-  // Without debugging information, linking takes less than half as long.
+  // Linking is quicker without debugging information.
   const go = spawnSync("go", ["build", "-buildvcs=false", "-ldflags=-s -w", "-o", `${directory}/`, "./..."], {
     cwd: sources,
     encoding: "utf8",
