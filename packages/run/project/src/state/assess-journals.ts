@@ -62,7 +62,7 @@ export function assessJournals(
   const rest = others
     .filter((run) => run !== proven?.remains)
     .map((remains) => {
-      const isSpent = remains === recovered && !hasNews(remains, progressAsRecovered(remains, manager));
+      const isSpent = !hasNews(remains, progressAsRecovered(remains, manager));
       return { remains, ...reconcileJournal(isSpent ? [] : knownRecords(remains, manager), state) };
     });
   const pending = rest.filter(({ objects, open }) => objects.length + open.length > 0);
@@ -168,10 +168,10 @@ function knownRecords({ id, stored, local }: RunRemains, { journal }: StateManag
   const carried = id !== undefined && journal?.run?.id === id ? journal.run : undefined;
   // A run that was killed while it deleted its batches leaves gaps. Each batch repeats what was running before it.
   const unbroken = batches.findLastIndex(({ index }, at) => batches[at - 1]?.index !== index - 1);
-  const beforeGap = recordsOf(batches.slice(0, Math.max(0, unbroken)));
+  const beforeGap = recordsOf(batches.slice(0, unbroken));
   const ends = replayRecords(beforeGap, undefined).open.map((operation) => ({ ...operation, kind: "end" }) as const);
   const named = [...(carried?.running ?? []), ...(carried?.next ?? [])];
-  return [...beforeGap, ...ends, ...named, ...recordsOf(batches.slice(Math.max(0, unbroken)))];
+  return [...beforeGap, ...ends, ...named, ...recordsOf(batches.slice(unbroken))];
 }
 
 /** Missing first batches are damage only if the state is still the one that the run started from. */

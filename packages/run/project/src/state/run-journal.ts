@@ -95,8 +95,11 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const header = [{ ...start, pid: process.pid, backend: target?.backend }, ...moves];
     this.#file = target && new JournalFile(target.file, header, cipher, (problem) => this.#onFileFailure(problem));
     if (!travels) return;
-    this.#carrier = sideObjects !== undefined && settings.remoteJournal === "auto" ? "batches" : "snapshots";
-    if (sideObjects === undefined || this.#carrier !== "batches") return;
+    if (sideObjects === undefined || settings.remoteJournal !== "auto") {
+      this.#carrier = "snapshots";
+      return;
+    }
+    this.#carrier = "batches";
     this.#batches = new BatchWriter(sideObjects, {
       start: { ...start, digest: digest ?? snapshotDigest(manager.file()) },
       cipher,

@@ -2,12 +2,13 @@ import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/ad
 import { DiagnosticList, invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
+import { formatRecords, formatState, recordsOf, stateOf } from "../../../../../tests/support/journal-notation.js";
 import type { State, StateFile, StoredObject } from "../state.js";
 import { emptyState, WorkingState } from "../working-state.js";
 import { formatJournalRecord, type JournalRecord } from "./journal-record.js";
 import { moveRecords } from "./move-records.js";
 import { readJournal } from "./read-journal.js";
-import { replayJournal } from "./replay-journal.js";
+import { replayJournal, replayRecords } from "./replay-journal.js";
 
 const dialect: Dialect = {
   name: "tofu",
@@ -47,7 +48,10 @@ describe("readJournal", () => {
     made("test_a.b", `{"exact":12345678901234567890123.5}`),
     { ...made("test_a.b"), deposedKey: "01234567" } as JournalRecord,
     { kind: "gone", address: at("test_a.b"), deposedKey: "01234567" },
+    { ...made("test_a.c"), provider: { config: { ...provider.config, alias: "by_region" }, key: "eu" } },
+    { ...begin("test_a.b", "delete"), deposedKey: "01234567" },
     { kind: "saving", serial: 4 },
+    { kind: "saving", serial: 5, digest: "d", isStored: true },
     end("test_a.b"),
   ];
 
@@ -66,6 +70,44 @@ describe("readJournal", () => {
 
   it.each(["", "nonsense\n", "{}\n", formatJournalRecord(end("test_a.b"))])("finds nothing in %j", (text) => {
     expect(readJournal(text, dialect)).toEqual([]);
+  });
+
+  const readLines = (...lines) => readJournal(lines.map((line) => `${JSON.stringify(line)}\n`).join(""), dialect);
+
+  it("reads all that a start says", () => {
+    const full = { ...start, digest: "d", pid: 7, backend: "b", run: "r", position: 2, records: 1 };
+    expect(readJournal(formatJournalRecord(full), dialect)).toEqual([full]);
+  });
+
+  it.each([{ version: 2 }, { lineage: null }, { serial: "3" }])("finds nothing after a start with %j", (fields) => {
+    expect(readLines({ ...start, ...fields }, { kind: "saving", serial: 4 })).toEqual([]);
+  });
+
+  it.each([
+    { kind: "later", address: "test_a.b" },
+    { kind: "saving", serial: "4" },
+    { kind: "begin", address: "test_a.b" },
+    { kind: "begin", action: "create" },
+    { kind: "gone", address: "test_a" },
+    { kind: "end", address: ["test_a.b"] },
+    { kind: "object", state: "damaged" },
+    { kind: "object", state: { version: 4, resources: [] } },
+    null,
+  ])("trusts nothing from the damaged record %j on", (damaged) => {
+    expect(readLines(start, damaged, { kind: "saving", serial: 4 })).toEqual([start]);
+  });
+
+  it.each([
+    [{ ...start, digest: 1, pid: "7", backend: 1, run: 1 }, start],
+    [{ ...start, position: 2, records: "1" }, start],
+    [{ ...start, position: "2", records: 1 }, start],
+    [
+      { kind: "saving", serial: 4, digest: 1, isStored: "yes" },
+      { kind: "saving", serial: 4 },
+    ],
+    [{ kind: "end", address: "test_a.b", deposed: null }, end("test_a.b")],
+  ])("ignores optional fields of the wrong type in %j", (line, want) => {
+    expect(readLines(start, line)).toEqual([start, want]);
   });
 });
 
@@ -141,6 +183,26 @@ describe("replayJournal", () => {
     const stored: StateFile = { terraformVersion: "", serial, lineage, state: working.snapshot() };
     const replay = replayJournal([start, ...records], stored);
     expect(replay === undefined ? "does not fit" : formatReplay(replay.state, replay.open)).toBe(want);
+  });
+
+  it("recovers a first apply that has left no snapshot", () => {
+    const replay = replayJournal([{ ...start, serial: 0 }, ...recordsOf("create a, a=1")], undefined);
+    expect(formatState(replay.state)).toBe("a=1");
+  });
+});
+
+describe("replayRecords", () => {
+  it.each([
+    ["a replacement keeps its old object as deposed", "replace a, a/1=0, a=1, end a", "a/1=0, a=1", ""],
+    ["a deposed object is destroyed alone", "a/1=0, a=1, delete a/1, gone a/1", "a=1", "delete a/1"],
+    ["a deposed object has a call of its own", "update a, delete a/1, end a/1", "a=0", "update a"],
+    ["a replacement with its new object is open as a create", "replace a, a/1=0, a=1", "a/1=0, a=1", "create a"],
+    ["an object is not both current and deposed after a kill", "replace a, a/1=0", "a=0", "replace a"],
+    ["an update stays an update after its result", "update a, a=0+new", "a=0+new", "update a"],
+    ["a deposed object outside a replacement is kept", "update a, a/1=9", "a/1=9, a=0", "update a"],
+  ])("%s", (_, journal, objects, open) => {
+    const replay = replayRecords(recordsOf(journal), stateOf("a=0"));
+    expect([formatState(replay.state), formatRecords(replay.open)]).toEqual([objects, open]);
   });
 });
 

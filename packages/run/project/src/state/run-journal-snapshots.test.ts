@@ -1,0 +1,247 @@
+import { snapshotDigest } from "@landform/state";
+import { describe, expect, it, vi } from "vitest";
+import { placeOf } from "../../../../../tests/support/journal-notation.js";
+import { finish, pass, startApply } from "../../../../../tests/support/journaled-apply.js";
+
+const local = { store: { writesUnchanged: true, sideObjects: undefined }, target: {} };
+const inSnapshots = { store: { sideObjects: undefined } };
+const off = { settings: { remoteJournal: "off" } };
+const outage = { severity: "error", summary: "Failed to save state", detail: "" };
+const creates = (names: string) => Array.from(names, (name) => `create ${name}`).join(", ");
+
+describe("an intermediate snapshot", () => {
+  it("names its run, and how much of the journal it reflects", async () => {
+    const { play, snapshot, carried, batches, manager } = await startApply();
+    await play("create a, a=1, end a");
+    await snapshot();
+    const [[start]] = batches();
+    const digest = snapshotDigest(manager.stored);
+    expect(carried().run).toEqual({ id: start.run, digest, position: 2, batches: 2, running: [], next: [] });
+  });
+
+  it("follows the batch that it reflects, and then replaces all earlier ones", async () => {
+    const { play, snapshot, faults, left } = await startApply({ planned: creates("abc") });
+    await play("create a, create b, a=1, end a");
+    faults.sideDelayMs = 50;
+    await snapshot();
+    await pass(200);
+    expect(left()).toEqual({ batches: "create a, create b, a=1, end a, saving 4", running: "create b" });
+  });
+
+  it("replaces no batch if it fails", async () => {
+    const { play, snapshot, faults, left } = await startApply();
+    await play("create a, a=1");
+    faults.writeErrors = [outage];
+    await snapshot();
+    expect(left()).toEqual({ batches: "create a | create a, a=1, saving 4" });
+  });
+
+  it.each([
+    ["a replacement that has no new object yet", "replace old, old/1=0", "replace old"],
+    ["a replacement with its new object as a create", "replace old, old/1=0, old=1", "create old"],
+    ["an update with its result", "update old, old=0+new", "update old"],
+    ["the deletion of a deposed object", "update old, delete old/1, end old", "delete old/1"],
+  ])("names %s", async (_, calls, running) => {
+    const { play, snapshot, left } = await startApply(inSnapshots);
+    await play(calls);
+    await snapshot();
+    expect(left()).toEqual({ running });
+  });
+
+  it.each([
+    ["follows the end of a call if it carries the journal", inSnapshots, 5],
+    ["does not follow the end of a call that a batch has", {}, 3],
+  ])("%s", async (_, options, want) => {
+    const { play, serial } = await startApply({ ...options, isLocked: false });
+    await play("create a, end a");
+    await pass(30_000);
+    expect(serial()).toBe(want);
+  });
+});
+
+describe("a snapshot that carries the journal announces", () => {
+  const planned = creates("abcdefghijk");
+
+  it.each([
+    ["a few calls", {}, "bcde"],
+    ["more calls with more parallelism", { parallelism: 2 }, "bcdefghi"],
+    ["a few calls if snapshots are ten seconds apart", { settings: { snapshotIntervalMs: 10_000 } }, "bcde"],
+    ["all calls if snapshots are rarer", { settings: { snapshotIntervalMs: 10_001 } }, "bcdefghijk"],
+  ])("%s, which then start without another", async (_, options, next) => {
+    const { play, serial, journal } = await startApply({ ...inSnapshots, planned, ...options });
+    expect(await play("create a")).toEqual({ running: "create a", next: creates(next) });
+    await play("create b");
+    expect([serial(), journal.halted.aborted]).toEqual([4, false]);
+  });
+
+  it("nothing before the first call", async () => {
+    const { snapshot, left } = await startApply({ ...inSnapshots, planned, settings: { snapshotIntervalMs: 20_000 } });
+    await snapshot();
+    expect(left()).toEqual({});
+  });
+
+  it("nothing when no call has started for long", async () => {
+    const { play, snapshot, left } = await startApply({ ...inSnapshots, planned });
+    await play("create a");
+    await pass(11_000);
+    await snapshot();
+    expect(left()).toEqual({ running: "create a" });
+  });
+
+  it("nothing that may start after a write has failed", async () => {
+    const { play, snapshot, faults, journal } = await startApply({ ...inSnapshots, planned, isLocked: false });
+    await play("create a");
+    faults.writeErrors = [outage];
+    await snapshot();
+    await play("create b");
+    expect(journal.haltCause).toEqual([outage]);
+  });
+});
+
+describe("the final snapshot", () => {
+  it.each([
+    ["a local file", local],
+    ["batches", { target: {} }],
+    ["snapshots", inSnapshots],
+  ])("ends a journal in %s", async (_, options) => {
+    const { play, save, faults, carried } = await startApply({ ...options, unresolved: "create x" });
+    await play("create a, a=1, end a");
+    faults.sideDelayMs = 50;
+    expect([await save(), carried()]).toEqual([{}, undefined]);
+  });
+
+  it.each([
+    ["a local file", local, { file: "create a, saving 4, saved 4" }],
+    ["batches", {}, { batches: "create a, saving 4", running: "create a" }],
+    ["snapshots, which announce no more", inSnapshots, { running: "create a" }],
+  ])("keeps a call that is still running in %s", async (_, options, want) => {
+    const { play, save } = await startApply({
+      ...options,
+      planned: creates("ab"),
+      unresolved: "create x",
+      prior: "old=0+new",
+    });
+    await play("create a");
+    expect(await save()).toEqual({ ...want, unresolved: "create x" });
+  });
+
+  it("keeps the journal if it fails", async () => {
+    const { play, save, faults } = await startApply(local);
+    await play("create a, a=1, end a");
+    faults.writeErrors = [outage];
+    expect(await save()).toEqual({ file: "create a, a=1, end a, saving 4" });
+  });
+
+  it("keeps the journal if a result arrives while it is written", async () => {
+    const { play, save } = await startApply(local);
+    await play("create a, a=1, end a");
+    expect((await save("b=2")).file).toBe("create a, a=1, end a, b=2, saving 4, saved 4");
+  });
+
+  it("keeps the unknown creates of earlier runs, and writes no batch, if no call was made", async () => {
+    const { save, server, carried } = await startApply({ unresolved: "create x", prior: "new=0" });
+    const put = vi.spyOn(server.objects, "set");
+    expect([await save(), carried().run]).toEqual([{ unresolved: "create x" }, undefined]);
+    expect(put).not.toHaveBeenCalled();
+  });
+
+  it("shows that batches which could not be deleted are outdated", async () => {
+    const { play, save, server, carried } = await startApply({ unresolved: "create x" });
+    await play("create a");
+    server.sideFailure = "denied";
+    await play("a=1, end a, create b, b=2, end b");
+    expect([await save(), carried().run]).toMatchObject([{ batches: "create a" }, { position: 4, running: [] }]);
+    expect(carried().unresolved).toEqual([]);
+  });
+
+  it("carries nothing if batches never worked", async () => {
+    const { play, save, carried } = await startApply({ server: { deniesDelete: true } });
+    await play("create a, a=1, end a");
+    expect([await save(), carried()]).toEqual([{}, undefined]);
+  });
+
+  it("carries no run if the remote journal is off", async () => {
+    const { play, save, carried } = await startApply(off);
+    await play("create a, a=1");
+    expect([await save(), carried()]).toEqual([{}, undefined]);
+  });
+});
+
+describe("the heartbeat of the lock", () => {
+  it("is in the snapshots, three times in a lease, until the journal is closed", async () => {
+    const { play, server, carried, serial, journal } = await startApply(inSnapshots);
+    const lockId = server.lock.id;
+    await play("create a, create b");
+    const before = serial();
+    await pass(60_000);
+    expect([serial() - before, server.lock.id]).toEqual([3, lockId]);
+    expect(carried().run.heartbeat).toEqual({ lockId, time: expect.any(Number), leaseMs: 60_000 });
+    await journal.close();
+    await pass(60_000);
+    expect(serial() - before).toBe(3);
+  });
+
+  it.each([
+    ["is in snapshots that are just frequent enough", { ...inSnapshots, settings: { leaseMs: 6000 } }, true],
+    ["is not in snapshots that are too rare for the lease", { ...inSnapshots, settings: { leaseMs: 5000 } }, false],
+    ["is not in snapshots over ten seconds apart", { ...inSnapshots, settings: { snapshotIntervalMs: 15_000 } }, false],
+    ["is not in the snapshots if a side object has it", { settings: { remoteJournal: "snapshots" } }, false],
+    ["is not in the snapshots if there is no lock", { ...inSnapshots, isLocked: false }, false],
+  ])("%s", async (_, options, want) => {
+    const { play, carried } = await startApply(options);
+    await play("create a");
+    expect(carried().run.heartbeat !== undefined).toBe(want);
+  });
+
+  it("is reported as denied when the first change starts", async () => {
+    const { play, notices } = await startApply({ server: { sideFailure: "denied" } });
+    expect(notices).toEqual([]);
+    await play("create a");
+    expect(notices).toMatchObject([{ summary: "The state lock has no heartbeat" }]);
+  });
+
+  it("is not in the snapshot of a finished run", async () => {
+    const { play, save, server, carried } = await startApply({ server: { sideFailure: "denied" } });
+    server.sideFailure = undefined;
+    await play("create a");
+    server.sideFailure = "denied";
+    await play("end a, create b, end b");
+    expect(carried().run).toHaveProperty("heartbeat");
+    await save();
+    expect(carried().run).not.toHaveProperty("heartbeat");
+  });
+
+  it("does not start after the run has ended", async () => {
+    const { journal, snapshots } = await startApply({ server: { sideFailure: "denied" } });
+    const starting = journal.begin({ ...placeOf("a"), action: "create" });
+    await finish(Promise.all([starting, snapshots.stop(), journal.close()]));
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  describe.each([
+    ["fails", { writeErrors: [outage] }, 3000],
+    ["hangs", { writeDelayMs: 60_000 }, 18_000],
+  ])("when a snapshot %s", (_, fault, afterMs) => {
+    it.each([
+      ["is given up with a new lock, which nobody takes over", inSnapshots, true],
+      ["stays if a side object has it", { settings: { remoteJournal: "snapshots" } }, false],
+    ])("%s", async (_, options, isNewLock) => {
+      const { play, server, faults } = await startApply(options);
+      const first = server.lock;
+      await play("create a");
+      Object.assign(faults, fault);
+      await play("a=1");
+      await pass(afterMs);
+      expect([server.lock !== undefined, server.lock !== first]).toEqual([true, isNewLock]);
+    });
+  });
+
+  it("is not given up for a final snapshot that fails", async () => {
+    const { play, save, server, faults } = await startApply(inSnapshots);
+    const first = server.lock;
+    await play("create a, a=1, end a");
+    faults.writeErrors = [outage];
+    await save();
+    expect(server.lock).toBe(first);
+  });
+});
