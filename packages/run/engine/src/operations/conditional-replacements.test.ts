@@ -1,69 +1,6 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
-import { formatCondition, hasEffect } from "@landform/plan";
-import { emptyState } from "@landform/state";
 import { describe, expect, test } from "vitest";
-import { contextFor, formatDiagnostics, formatState, planRequest } from "../testing/engine-fixture.js";
-import { TestCloud } from "../testing/test-provider.js";
-import { apply } from "./apply.js";
-import { plan } from "./plan.js";
+import { added, afterSite, change, createFirst, named, nothing, object, zone } from "../testing/conditional-fixture.js";
 
-/** Apply `source` with `$V` and `$ZONE` as "1", and then with `$V` as "2" and `$ZONE` as `zone`. */
-async function change(source, { zone = "1", failing = [], request = {}, between = () => {} } = {}) {
-  const cloud = new TestCloud();
-  const sources = typeof source === "string" ? { "main.tf": source } : source;
-  const contextAt = (version, zone) => {
-    const fill = (text) => text.replaceAll("$V", version).replaceAll("$ZONE", zone);
-    const texts = Object.entries(sources).map(([name, text]) => [name, fill(name === "main.tf" ? site + text : text)]);
-    return contextFor(Object.fromEntries(texts), cloud);
-  };
-  const planOf = async (context, priorState, more) => {
-    const { value, diagnostics } = await plan(context, { ...planRequest, priorState, ...more });
-    expect(formatDiagnostics(diagnostics)).toBe("");
-    return value;
-  };
-  const first = await contextAt("1", "1");
-  const before = await apply(first, { plan: await planOf(first, emptyState), variables: new Map() });
-  const context = await contextAt("2", zone);
-  const planned = await planOf(context, before.state, request);
-  cloud.log.length = 0;
-  for (const each of failing) cloud.failing.add(each);
-  between(cloud);
-  const decisions = [];
-  const onEvent = (event) =>
-    event.kind === "decided" && decisions.push(`${event.outcome} ${event.address.resource.name}`);
-  const { state, diagnostics } = await apply({ ...context, onEvent }, { plan: planned, variables: new Map() });
-  const log = cloud.log.join(", ");
-  if (diagnostics.length === 0) {
-    const next = await planOf(context, state);
-    const left = [...next.changes.filter(hasEffect), ...next.outputChanges.filter(({ action }) => action !== "no-op")];
-    expect(left.map((each) => each.name ?? formatAbsResourceInstance(each.address))).toEqual([]);
-  }
-  const conditional = planned.changes.filter((each) => each.condition);
-  return {
-    log,
-    decisions,
-    conditional: conditional.map(({ address }) => address.resource.name).join(" "),
-    conditions: conditional.map(formatCondition),
-    errors: diagnostics.map(({ summary }) => summary),
-    state: formatState(state),
-  };
-}
-
-const site = `
-  resource "test_object" "site" {
-    name  = "site"
-    value = { version = "$V", zone = "$ZONE" }
-  }
-`;
-const zone = "test_object.site.result.zone";
-const object = (name, fixed, rest = "") => `
-  resource "test_object" "${name}" {
-    name  = "${name}"
-    fixed = ${fixed}
-    ${rest}
-  }
-`;
-const createFirst = "lifecycle { create_before_destroy = true }";
 const chain = object("a", zone) + object("b", "test_object.a.id") + object("c", "test_object.b.id");
 
 describe("a conditional replacement", () => {
@@ -186,12 +123,6 @@ describe("a conditional replacement", () => {
   });
 });
 
-/** Unknown in the plan, and empty after every apply. */
-const nothing = '${test_object.site.result.version == "" ? "?" : ""}';
-const named = (label, name, rest = "") => `\nresource "test_object" "${label}" {\nname = "${name}"\n${rest}\n}\n`;
-const afterSite = "depends_on = [test_object.site]";
-const added = (label, name) => named(label, name, `count = $V - 1\n${afterSite}`);
-
 describe("Terraform's other orders", () => {
   test.for([
     ["a creation waits for the destruction", object("a", zone) + added("n", "n"), "2", /destroy a, .*create n/],
@@ -200,12 +131,6 @@ describe("Terraform's other orders", () => {
       object("a", zone) + named("u", "u", `value = $V\n${afterSite}`),
       "2",
       /destroy a, .*update u/,
-    ],
-    [
-      "no successor precedes a neighbour's destruction",
-      object("a", zone, "count = 60"),
-      "2",
-      /^update site(, destroy a){60}(, create a){60}$/,
     ],
     [
       "an awaited creation goes first",
@@ -242,6 +167,13 @@ describe("Terraform's other orders", () => {
     ],
   ])("%s", async ([, source, zone, log]) => {
     expect(await change(source, { zone })).toMatchObject({ log: expect.stringMatching(log), errors: [] });
+  });
+
+  test("no successor precedes a neighbour's destruction, even if more wait than a walk starts at once", async () => {
+    expect(await change(object("a", zone, "count = 6"), { zone: "2", applying: { parallelism: 1 } })).toMatchObject({
+      log: expect.stringMatching(/^update site(, destroy a){6}(, create a){6}$/),
+      errors: [],
+    });
   });
 
   test("destroys an object with the values that it has after its owner's update", async () => {
