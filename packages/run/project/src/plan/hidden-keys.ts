@@ -1,5 +1,11 @@
-import { type AbsResourceInstance, formatAbsResourceInstance, type InstanceKey } from "@landform/addrs";
+import {
+  type AbsActionInstance,
+  type AbsResourceInstance,
+  formatAbsResourceInstance,
+  type InstanceKey,
+} from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { EngineEvent } from "@landform/engine";
 import type { PlanDocument } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
 import type { ReviewedPlan } from "@landform/plan-view/review";
@@ -23,22 +29,34 @@ export function hideKeys(text: string, { root, otherStates }: KeyedProject): str
   });
 }
 
-export function hideKeysInAddress(address: AbsResourceInstance, project: KeyedProject): AbsResourceInstance {
-  const marks = project.otherStates?.marks;
-  if (marks === undefined) return address;
+export function hideKeysInEvent(event: EngineEvent, { root, otherStates }: KeyedProject): EngineEvent {
+  const marks = otherStates?.marks;
+  if (marks === undefined) return event;
   const hide = <Step extends { readonly key: InstanceKey }>(step: Step, block: string): Step =>
-    typeof step.key === "string" ? { ...step, key: marks.shownKey(step.key, block, project.root) } : step;
-  const module = address.module.map((call) => hide(call, `module.${call.name}`));
-  return { ...hide(address, `${address.resource.type}.${address.resource.name}`), module };
+    typeof step.key === "string" ? { ...step, key: marks.shownKey(step.key, block, root) } : step;
+  const hideIn = <Address extends AbsResourceInstance | AbsActionInstance>(address: Address): Address => {
+    const module = address.module.map((call) => hide(call, `module.${call.name}`));
+    return { ...hide(address, blockOf(address)), module };
+  };
+  if ("address" in event) return { ...event, address: hideIn(event.address) };
+  const { address, trigger } = event.invocation;
+  const hiddenTrigger = trigger && { trigger: { ...trigger, resource: hideIn(trigger.resource) } };
+  return { ...event, invocation: { address: hideIn(address), ...hiddenTrigger } };
+}
+
+function blockOf(address: AbsResourceInstance | AbsActionInstance): string {
+  const { type, name } = "action" in address ? address.action : address.resource;
+  return `${type}.${name}`;
 }
 
 export function hideKeysInDiagnostic(diagnostic: Diagnostic, project: KeyedProject): Diagnostic {
-  const { address, summary, detail } = diagnostic;
+  const { address, summary, detail, note } = diagnostic;
   return {
     ...diagnostic,
     ...(address && { address: hideKeys(address, project) }),
     summary: hideKeys(summary, project),
     detail: hideKeys(detail, project),
+    ...(note && { note: hideKeys(note, project) }),
   };
 }
 

@@ -3,7 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import { createSecretMasker, maskDiagnostic, type SecretMasker, textOf } from "@landform/plan";
 import type { State } from "@landform/state";
-import { hideKeysInAddress, hideKeysInDiagnostic } from "../plan/hidden-keys.js";
+import { hideKeysInDiagnostic, hideKeysInEvent } from "../plan/hidden-keys.js";
 import { knownAddresses } from "../plan/known-addresses.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import type { PlanRequest, RunHooks } from "./plan-request.js";
@@ -20,8 +20,7 @@ export function maskedHooks(hooks: RunHooks, { project, secrets = [], earlierPla
   let masker = maskerFor(undefined, earlierPlan);
   const masked = (diagnostics: readonly Diagnostic[]) =>
     diagnostics.map((each) => hideKeysInDiagnostic(maskDiagnostic(each, masker), keyed));
-  const shown = (event: EngineEvent): EngineEvent =>
-    maskEvent("address" in event ? { ...event, address: hideKeysInAddress(event.address, keyed) } : event, masker);
+  const shown = (event: EngineEvent): EngineEvent => maskEvent(hideKeysInEvent(event, keyed), masker);
   const { showPlan } = hooks;
   return {
     ...hooks,
