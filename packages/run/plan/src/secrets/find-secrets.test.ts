@@ -1,6 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { secretFinder } from "./find-secrets.js";
+import { createSecretMasker } from "./secret-masker.js";
 
 const encodings = [
   (text) => text,
@@ -21,4 +22,9 @@ it.each([0, 100])("finds a secret of any length in any two encodings, among %i l
     const placed = texts.flatMap((text) => [text, `é ${text}`, `${"some words ".repeat(20)}${text} and more`]);
     expect(placed.filter((text) => find(text).length === 0)).toEqual([]);
   }
+});
+
+it("masks each of 20,000 secrets with one prefix", () => {
+  const secrets = Array.from({ length: 20_000 }, (_, index) => `token:${index}!`);
+  expect(createSecretMasker(secrets).maskMessage(secrets.join(""))).toBe("(sensitive value)".repeat(20_000));
 });

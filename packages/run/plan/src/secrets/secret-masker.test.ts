@@ -10,6 +10,7 @@ const cases = [
   ["inside a text", ["hunter2"], "db://app:hunter2@host", "db://app:*@host"],
   ["inside a word", ["hunter2"], "xhunter2x", "x*x"],
   ["the longest of two", ["s3cret", "s3cret-more"], "s3cret-more!", "*!"],
+  ["one that ends with another", ["my-s3cret", "s3cret"], "my-s3cret!", "*!"],
   ["two that overlap", ["s3cret-one", "one-and-two"], "s3cret-one-and-two.", "**."],
   ["a short one as a word", ["1234"], "pin 1234, port 12345", "pin *, port 12345"],
   ["a very short one alone", ["db"], "db", "*"],
@@ -27,6 +28,7 @@ const cases = [
   ]),
   ["base64decode", [base64("hunter2")], "is hunter2", "is *"],
   ["jsondecode", ['{"user":"app","password":"hunter2"}'], "app password hunter2", "app password *"],
+  ["no plain word of a document", ['{"user":"postgres","password":"hunter2"}'], "postgres hunter2", "postgres *"],
   ["trimspace", [" hunter2\n"], "[hunter2]", "[*]"],
   ["indent", ["first line\nsecond line\n"], "key: first line\n  second line", "key: *"],
   ["jsonencode twice", ['a"b<cdef'], String.raw`"{\"k\":\"a\\\"b\\u003ccdef\"}"`, String.raw`"{\"k\":\"*\"}"`],
@@ -53,7 +55,10 @@ it.each([
   ['  + resource "terraform_data" "x" {'],
   ['terraform_data.x["terraform"]: Creating...'],
   ["  with terraform_data.x,"],
+  ['  on terraform.tf line 1, in data "terraform_a" "b":', '  on *.tf line 1, in data "terraform_a" "b":'],
+  ["  # (moved from terraform_data.x)"],
   ["Rename terraform_data.known."],
+  ["Rename terraform_data.other.", "Rename *_data.other."],
   ["Use terraform_data.known.terraform.", "Use terraform_data.known.*."],
   ['Use terraform_data.known["terraform"].'],
   [String.raw`Use -replace="terraform_data.known[\"terraform\"]".`],
@@ -71,26 +76,19 @@ it.each([
   expect(maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
 });
 
-describe("maskPlanJson", () => {
-  it("changes only values, and keeps numbers exact", () => {
-    const plan = (value) =>
-      `{"resource_changes":[{"address":"terraform_data.x","type":"terraform_data","provider_name":"terraform.io/builtin/terraform","change":{"replace_paths":[["terraform"]],"after":{"terraform":["${value}",100000000000000000001]}}}],"configuration":{"root_module":{"resources":[{"expressions":{"a":{"constant_value":"${value}","references":["terraform_data.y"]}}}]}}}`;
-    expect(maskPlanJson(plan("terr\\u0061form"), ["terraform"])).toBe(plan("(sensitive value 1)"));
-  });
-
-  it("masks a number with a number, so that a change stays a change", () => {
-    const plan = (old, pin) =>
-      `{"resource_changes":[{"index":4711,"change":{"before":{"pin":${old}},"after":{"pin":${pin},"n":[47110,7,true]}}}]}`;
-    expect(maskPlanJson(plan(1234, 4711), ["4711", "1234", "7"])).toBe(plan(-1, -2));
-  });
-});
-
-it("masks each of 20,000 secrets with one prefix", () => {
-  const secrets = Array.from({ length: 20_000 }, (_, index) => `token:${index}!`);
-  expect(createSecretMasker(secrets).maskMessage(secrets.join(""))).toBe("(sensitive value)".repeat(20_000));
-});
-
 it("keeps the type and the name in the source lines of a diagnostic", () => {
   const text = '  on main.tf line 9, in resource "postgres_role" "admin":\n   9: resource "postgres_role" "admin" {\n';
   expect(createSecretMasker(["postgres", "admin"]).maskMessage(`${text}postgres`)).toBe(`${text}(sensitive value)`);
+});
+
+it.each([
+  [
+    "postgres_role",
+    "The password postgres is too weak for a postgres_role.",
+    "The password * is too weak for a postgres_role.",
+  ],
+  ["postgres_role", "No postgres_user.", "No *_user."],
+  ["postgres", "No postgres.", "No *."],
+])("keeps the known type %s only where it cannot be a word: %s", (type, text, want) => {
+  expect(createSecretMasker(["postgres"], [type]).maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
 });

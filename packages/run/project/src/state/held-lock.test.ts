@@ -1,148 +1,181 @@
-import { newLockInfo } from "@landform/backends";
-import { dialects } from "@landform/dialect";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { MemoryStateServer } from "../../../../../tests/support/memory-state-server.js";
-import { HeldLock } from "./held-lock.js";
-import { encodeHeartbeat, heartbeatName, leaseInfo } from "./lock-lease.js";
+import { describe, expect, it, vi } from "vitest";
+import { pass, sleep, timed, useFakeClock } from "../../../../../tests/support/fake-clock.js";
+import {
+  delayAnswer,
+  delayRequest,
+  loseRaceAfterUnlock,
+  newRun,
+  otherLock,
+  refuse,
+} from "../../../../../tests/support/locking-run.js";
 
-beforeEach(
-  () => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "Date", "performance"] }),
-);
-afterEach(() => void vi.useRealTimers());
+useFakeClock();
 
-const leaseMs = 60_000;
-const options = {
-  dialect: dialects.tofu,
-  operation: "test",
-  leaseMs,
-  timeoutMs: 0,
-  encryption: undefined,
-  notify: () => {},
-};
+const failure = { severity: "error", summary: "Failed to save state", detail: "" };
 
-async function contend(server: MemoryStateServer, timeoutMs = 0) {
-  const started = Date.now();
-  const attempt = HeldLock.acquire(server.connect(), { ...options, timeoutMs });
-  const timed = attempt.then((result) => ({ ...result, seconds: (Date.now() - started) / 1000 }));
-  await vi.advanceTimersByTimeAsync(200_000);
-  return timed;
-}
+describe("acquire", () => {
+  it("succeeds without a lock if the store has no locks", async () => {
+    const run = newRun();
+    run.store.locking = undefined;
+    expect(await run.acquire()).toEqual({ lock: undefined, errors: [], seconds: 0 });
+  });
 
-/** A lock whose holder's clock is off by `skewMs`. Returns the function that beats. */
-function lockedBy(server: MemoryStateServer, skewMs: number): () => void {
-  const info = newLockInfo("apply", dialects.tofu);
-  server.lock = { ...info, info: leaseInfo(info, leaseMs) };
-  const beat = () =>
-    server.objects.set(heartbeatName, encodeHeartbeat({ lockId: info.id, time: Date.now() + skewMs, leaseMs }));
-  beat();
-  return beat;
-}
+  it("keeps a second run out, and leaves nothing behind", async () => {
+    const { server, hold } = newRun();
+    const lock = await hold();
+    await pass(120);
+    expect(await newRun(server).acquire()).toMatchObject({ lock: undefined, errors: [{ extra: { id: lock.id } }] });
+    expect([lock.wasTakenOver, await lock.release()]).toEqual([false, []]);
+    expect([server.lock, server.objects.size, vi.getTimerCount()]).toEqual([undefined, 0, 0]);
+  });
 
-it("takes over an expired lock after it has seen three beats go missing", async () => {
-  const server = new MemoryStateServer();
-  lockedBy(server, -61_000);
-  const { value, seconds } = await contend(server);
-  expect([value?.id, seconds]).toEqual([server.lock?.id, 15]);
-});
-
-it("says when the holder was last seen", async () => {
-  const server = new MemoryStateServer();
-  lockedBy(server, -20_000);
-  expect(await contend(server)).toMatchObject({
-    seconds: 0,
-    diagnostics: [{ detail: expect.stringContaining("last seen 20s ago") }],
+  it.each([
+    { kind: "failed", message: "connection reset" },
+    { kind: "held", message: "the repeated request found a lock" },
+  ])("recognizes its own lock after a lost answer, however late: $message", async (answer) => {
+    const { server, locking, warnings, hold } = newRun();
+    vi.spyOn(locking, "tryLock").mockImplementationOnce(async (info) => {
+      server.lock = info;
+      await sleep(120);
+      return { ...answer, holder: info };
+    });
+    const lock = await hold();
+    expect([lock.id, lock.wasTakenOver, warnings]).toEqual([server.lock.id, false, []]);
   });
 });
 
-it("leaves the lock to a live holder whose clock is an hour behind", async () => {
-  const server = new MemoryStateServer();
-  setInterval(lockedBy(server, -3_600_000), 5000);
-  expect((await contend(server)).value).toBeUndefined();
-});
-
-it("waits a whole lease for a dead holder whose clock was ahead", async () => {
-  const server = new MemoryStateServer();
-  lockedBy(server, 3_600_000);
-  const { value, seconds } = await contend(server, 180_000);
-  expect(value).toBeDefined();
-  expect(seconds).toBeGreaterThanOrEqual(60);
-});
-
-it.each([
-  { holder: "another tool", sideFailure: undefined },
-  { holder: "a run that may not write a heartbeat", sideFailure: "denied" as const },
-])("never takes the lock of $holder", async ({ sideFailure }) => {
-  const server = Object.assign(new MemoryStateServer(), { sideFailure });
-  if (sideFailure === undefined) server.lock = newLockInfo("apply", dialects.tofu);
-  else await HeldLock.acquire(server.connect(), options);
-  server.sideFailure = undefined;
-  await vi.advanceTimersByTimeAsync(3_600_000);
-  expect((await contend(server)).value).toBeUndefined();
-});
-
-it("keeps its own lock alive, and leaves nothing behind", async () => {
-  const server = new MemoryStateServer();
-  const { value: lock } = await HeldLock.acquire(server.connect(), options);
-  await vi.advanceTimersByTimeAsync(600_000);
-  expect((await contend(server)).value).toBeUndefined();
-  expect(await lock?.release()).toEqual([]);
-  expect([server.lock, server.objects.size]).toEqual([undefined, 0]);
-});
-
-it("recognizes its own lock after a lost answer", async () => {
-  const server = new MemoryStateServer();
-  const store = server.connect();
-  vi.spyOn(store.locking ?? expect.unreachable(), "tryLock").mockImplementationOnce(async (info) => {
-    server.lock = info;
-    return { kind: "failed", message: "connection reset" };
+describe("confirm", () => {
+  it.each([
+    ["held", "the store names this run's lock", () => {}],
+    ["lost", "the store names another run's lock", ({ server }) => Object.assign(server, { lock: otherLock })],
+    ["lost", "the lock was forced open", ({ server }) => Object.assign(server, { lock: undefined })],
+    ["unknown", "the store does not answer", ({ locking }) => Object.assign(locking, { holder: refuse })],
+    ["unknown", "the store cannot be asked", ({ locking }) => Object.assign(locking, { holder: undefined })],
+    ["lost", "the store's own check says so", ({ locking }) => Object.assign(locking, { confirm: async () => "lost" })],
+  ])("says %s if %s", async (want, _, change) => {
+    const run = newRun();
+    const lock = await run.hold();
+    change(run);
+    expect(await lock.confirm()).toBe(want);
   });
-  expect((await HeldLock.acquire(store, options)).value?.id).toBe(server.lock?.id);
-});
 
-it.each([
-  { refused: "from the second on", accepted: 1 },
-  { refused: "later", accepted: 4 },
-])("warns, and keeps its lock from being taken over, if heartbeats are refused $refused", async ({ accepted }) => {
-  const server = new MemoryStateServer();
-  let beats = 0;
-  server.beforeChange = () => {
-    if (++beats === accepted) server.sideFailure = "denied";
-  };
-  const notify = vi.fn();
-  const { value: lock } = await HeldLock.acquire(server.connect(), { ...options, notify });
-  await vi.advanceTimersByTimeAsync(120_000);
-  server.sideFailure = undefined;
-  expect((await contend(server)).value).toBeUndefined();
-  expect(notify.mock.calls).toMatchObject([[{ summary: "The state lock has no heartbeat" }]]);
-  expect([await lock?.confirm(), await lock?.release(), server.lock]).toEqual(["held", [], undefined]);
-});
-
-it("warns once changes start if side objects are denied", async () => {
-  const server = Object.assign(new MemoryStateServer(), { sideFailure: "denied" as const });
-  const notify = vi.fn();
-  const { value: lock } = await HeldLock.acquire(server.connect(), { ...options, notify });
-  expect(notify.mock.calls).toEqual([]);
-  lock?.reportDeniedHeartbeat();
-  expect(notify.mock.calls).toMatchObject([[{ summary: "The state lock has no heartbeat" }]]);
-});
-
-it.each([
-  { writeMs: 10_000, isReplaced: false },
-  { writeMs: 100_000, isReplaced: true },
-])("takes its lock anew if a snapshot with the heartbeat stalls: $writeMs ms", async ({ writeMs, isReplaced }) => {
-  const server = Object.assign(new MemoryStateServer(), { sideFailure: "denied" as const });
-  const lock = (await HeldLock.acquire(server.connect(), options)).value ?? expect.unreachable();
-  const firstId = lock.id;
-  const written = new AbortController();
-  const writing = lock.writeWhileHeld(async () => {
-    const id = lock.id;
-    if (id === firstId) await new Promise((resolve) => setTimeout(resolve, writeMs));
-    return id === server.lock?.id ? [] : [{ severity: "error", summary: "another lock", detail: "" }];
+  it("takes a loss as final, even if an older answer arrives after it", async () => {
+    const { server, locking, hold } = newRun();
+    const lock = await hold();
+    const own = server.lock;
+    delayAnswer(locking, "holder", 1);
+    const slow = lock.confirm();
+    server.lock = otherLock;
+    expect(await lock.confirm()).toBe("lost");
+    server.lock = own;
+    expect([(await timed(slow)).result, await lock.confirm()]).toEqual(["lost", "lost"]);
   });
-  void writing.then(() => written.abort());
-  void lock.giveUpLeaseUnless(written.signal);
-  await vi.advanceTimersByTimeAsync(leaseMs / 2);
-  expect(server.lock?.id !== firstId).toBe(isReplaced);
-  await vi.advanceTimersByTimeAsync(writeMs);
-  expect([await writing, await lock.confirm()]).toEqual([[], "held"]);
+
+  it("says lost after the release, even if the store cannot be asked", async () => {
+    const { locking, hold } = newRun();
+    locking.holder = undefined;
+    const lock = await hold();
+    await lock.release();
+    expect(await lock.confirm()).toBe("lost");
+  });
+});
+
+describe("release", () => {
+  it("leaves the new holder's lock and heartbeat alone after a loss, and reports nothing", async () => {
+    const { server, hold } = newRun();
+    const lost = await hold();
+    server.lock = undefined;
+    const next = await newRun(server).hold();
+    const heartbeat = new Map(server.objects);
+    await lost.confirm();
+    expect(await lost.release()).toEqual([]);
+    expect([server.lock.id, server.objects]).toEqual([next.id, heartbeat]);
+  });
+
+  it("lets the store close its connection after a loss", async () => {
+    const { server, locking, hold } = newRun();
+    const lock = await hold();
+    const unlock = vi.spyOn(locking, "unlock");
+    server.lock = otherLock;
+    await lock.confirm();
+    await lock.release();
+    expect(unlock).toHaveBeenCalledWith(lock.id);
+  });
+
+  it("reports a lock that stays behind", async () => {
+    const { locking, hold } = newRun();
+    const lock = await hold();
+    locking.unlock = refuse;
+    expect(await lock.release()).toMatchObject([{ summary: "Error releasing the state lock" }]);
+  });
+
+  it("does not release the next run's lock when it is called again", async () => {
+    const run = newRun();
+    const lock = await run.hold();
+    loseRaceAfterUnlock(run);
+    expect([await lock.release(), await lock.release(), run.server.lock]).toEqual([[], [], otherLock]);
+  });
+
+  it("waits for a write of the state", async () => {
+    const { server, hold } = newRun();
+    const lock = await hold();
+    const write = lock.writeWhileHeld(() => sleep(3).then(() => (server.lock ? [] : [failure])));
+    expect(await timed(lock.release())).toEqual({ result: [], seconds: 3 });
+    expect(await write).toEqual([]);
+  });
+
+  it.each([
+    { step: "asks for the holder", service: "locking", request: "holder" },
+    { step: "is on its way", service: "sideObjects", request: "put" },
+  ])("waits for a heartbeat that $step, and none follows", async ({ service, request }) => {
+    const run = newRun();
+    const lock = await run.hold();
+    delayRequest(run[service], request, 3);
+    await pass(6);
+    delayRequest(run.sideObjects, "put", 10);
+    expect(await timed(lock.release())).toEqual({ result: [], seconds: 2 });
+    expect([run.server.objects.size, vi.getTimerCount()]).toEqual([0, 0]);
+  });
+
+  it("releases the new lock if the old one is just being replaced", async () => {
+    const { server, locking, hold } = newRun();
+    const lock = await hold();
+    delayRequest(locking, "tryLock", 2);
+    void lock.giveUpLease("a problem");
+    await pass(1);
+    expect(await timed(lock.release())).toEqual({ result: [], seconds: 1 });
+    expect(server.lock).toBeUndefined();
+  });
+});
+
+describe("writeWhileHeld", () => {
+  it.each([
+    { rule: "does not repeat a failure under the same lock", first: [failure], want: [failure] },
+    { rule: "repeats a failure that may have named the old lock", isReplaced: true, first: [failure], want: [] },
+    { rule: "does not repeat a success", isReplaced: true, first: [], second: [failure], want: [] },
+    { rule: "does not repeat after a loss", isReplaced: true, isLost: true, first: [failure], want: [failure] },
+  ])("$rule", async ({ isReplaced, isLost, first, second = [], want }) => {
+    const { server, hold } = newRun();
+    const lock = await hold();
+    const write = vi.fn(async () => second).mockImplementationOnce(() => sleep(20).then(() => first));
+    const writing = lock.writeWhileHeld(write);
+    if (isReplaced) await timed(lock.giveUpLeaseUnless(new AbortController().signal));
+    if (isLost) server.lock = otherLock;
+    expect((await timed(writing)).result).toEqual(want);
+  });
+
+  it("neither writes nor confirms in the moment between the old lock and the new one", async () => {
+    const { server, locking, hold } = newRun();
+    const lock = await hold();
+    delayRequest(locking, "tryLock", 2);
+    void lock.giveUpLease("a problem");
+    await pass(1);
+    const holders = [];
+    const write = async () => {
+      holders.push(server.lock?.id);
+      return [];
+    };
+    const { result } = await timed(Promise.all([lock.confirm(), lock.writeWhileHeld(write)]));
+    expect([result, holders]).toEqual([["held", []], [lock.id]]);
+  });
 });

@@ -30,7 +30,7 @@ export interface TakeoverOptions {
   /** Read the heartbeat in the stored snapshot. */
   readonly snapshotHeartbeat: () => Promise<Heartbeat | undefined>;
   readonly notify: Notify;
-  readonly onTakeover?: () => void;
+  readonly onTakeover: () => void;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -79,7 +79,7 @@ async function takeOver(
   const detail = `The lock ${dead.id} of ${dead.who} had no heartbeat for longer than its lease, so this run released it.`;
   if (attempt.kind !== "locked") return attempt;
   notify({ severity: "warning", summary: "Took over an expired state lock", detail });
-  onTakeover?.();
+  onTakeover();
   return attempt;
 }
 

@@ -1,0 +1,209 @@
+import { describe, expect, it, vi } from "vitest";
+import { abortedAfter, pass, sleep, timed, useFakeClock } from "../../../../../tests/support/fake-clock.js";
+import {
+  delayAnswer,
+  delayRequest,
+  loseRaceAfterUnlock,
+  newRun,
+  otherLock,
+  refuse,
+} from "../../../../../tests/support/locking-run.js";
+
+useFakeClock();
+
+const safeWithout = expect.stringContaining("This run holds its lock without a lease");
+const mayBeTakenOver = expect.stringContaining("another run may take it over");
+const needsRights = expect.stringContaining("Allow these credentials the objects beside the state");
+
+const hasLease = (server) => server.lock.info !== "";
+const heartbeatOn = (server) => JSON.parse(Buffer.from(server.objects.get("heartbeat")).toString());
+
+/** The next heartbeats end in these ways, and the later ones are stored. */
+function answerBeats({ sideObjects }, outcomes: readonly string[]): void {
+  const { put } = sideObjects;
+  const left = [...outcomes];
+  sideObjects.put = async (...args) => {
+    const kind = left.shift() ?? "done";
+    if (kind === "stalls") await sleep(100);
+    return kind === "done" || kind === "stalls" ? put(...args) : { kind, message: "refused" };
+  };
+}
+
+describe("a lock with a lease", () => {
+  it("names the lease, and stores a heartbeat twelve times in each", async () => {
+    const { server, warnings, hold } = newRun();
+    const started = Date.now();
+    const lock = await hold();
+    await pass(14);
+    lock.reportDeniedHeartbeat();
+    expect([server.lock.info, warnings]).toEqual([`landform run ${lock.id}, lease 60s`, []]);
+    expect(heartbeatOn(server)).toEqual({ version: 1, lockId: lock.id, time: started + 10_000, leaseMs: 60_000 });
+  });
+
+  it("stores no heartbeat once another run has the lock", async () => {
+    const { server, hold } = newRun();
+    await hold();
+    Object.assign(server, { lock: otherLock, objects: new Map() });
+    await pass(20);
+    expect([server.objects.size, vi.getTimerCount()]).toEqual([0, 0]);
+  });
+
+  it.each([
+    { beats: ["denied"], endsAfter: 5 },
+    { beats: ["failed", "failed"], endsAfter: 10 },
+    { beats: ["done", "failed", "failed"], endsAfter: 15 },
+    { beats: ["stalls", "stalls"], endsAfter: 40 },
+  ])("gives up the lease after $endsAfter s if its heartbeats are $beats", async ({ beats, endsAfter }) => {
+    const run = newRun();
+    const lock = await run.hold();
+    answerBeats(run, beats);
+    await pass(endsAfter - 1);
+    expect(hasLease(run.server)).toBe(true);
+    await pass(1);
+    run.server.objects.clear();
+    await pass(20);
+    expect([hasLease(run.server), run.server.objects.size, run.warnings]).toEqual([false, 0, [safeWithout]]);
+    expect(await lock.confirm()).toBe("held");
+  });
+
+  it.each([{ beats: ["failed"] }, { beats: ["stalls"] }, { beats: ["failed", "done", "failed"] }])(
+    "keeps the lease if its heartbeats are $beats",
+    async ({ beats }) => {
+      const run = newRun();
+      await run.hold();
+      answerBeats(run, beats);
+      await pass(60);
+      expect([heartbeatOn(run.server).time, run.warnings]).toEqual([Date.now(), []]);
+    },
+  );
+});
+
+describe("a run whose first two heartbeats are not both stored", () => {
+  it.each([
+    { beats: ["failed"], atOnce: [safeWithout] },
+    { beats: ["done", "failed"], atOnce: [safeWithout] },
+    { beats: ["done", "denied"], atOnce: [safeWithout] },
+    { beats: ["denied"], situation: "and an earlier run has left one", isLeft: true, atOnce: [safeWithout] },
+    { beats: ["denied"], withChanges: [needsRights] },
+    { beats: ["denied"], situation: "as is reading", sideFailure: "denied", withChanges: [needsRights] },
+  ])("warns once, and locks without a lease: $beats $situation", async (row) => {
+    const { beats, isLeft, sideFailure, atOnce = [], withChanges = atOnce } = row;
+    const run = newRun();
+    run.server.sideFailure = sideFailure;
+    if (isLeft) run.server.objects.set("heartbeat", Buffer.from("{}"));
+    answerBeats(run, beats);
+    const lock = await run.hold();
+    expect([hasLease(run.server), run.warnings]).toEqual([false, atOnce]);
+    lock.reportDeniedHeartbeat();
+    lock.reportDeniedHeartbeat();
+    expect(run.warnings).toEqual(withChanges);
+  });
+
+  it.each([
+    ["the lock with the lease stays", ({ locking }) => Object.assign(locking, { unlock: refuse }), "releasing"],
+    ["another run gets in between", loseRaceAfterUnlock, "acquiring"],
+  ])("fails if %s", async (_, change, step) => {
+    const run = newRun();
+    answerBeats(run, ["denied"]);
+    change(run);
+    expect(await run.acquire()).toMatchObject({
+      lock: undefined,
+      errors: [{ summary: `Error ${step} the state lock` }],
+    });
+  });
+});
+
+it.each([
+  { backend: "has no side objects", want: true },
+  { backend: "has none, and checks its lock itself", locking: { holder: undefined, confirm: refuse }, want: true },
+  { backend: "has none, and cannot be asked", locking: { holder: undefined }, want: false },
+  { backend: "has none, and hides the holder from others", locking: { hidesHolder: true }, want: false },
+  { backend: "has none, with leases turned off", leaseMs: 0, want: false },
+  { backend: "has side objects, with leases turned off", hasSideObjects: true, leaseMs: 0, want: false },
+  { backend: "stores the heartbeat in a side object", hasSideObjects: true, isLeased: true, want: false },
+])("needs a heartbeat in the snapshots if the backend $backend: $want", async (row) => {
+  const { locking, hasSideObjects, leaseMs = 60_000, isLeased = false, want } = row;
+  const run = newRun(undefined, { leaseMs });
+  Object.assign(run.locking, locking);
+  if (!hasSideObjects) run.store.sideObjects = undefined;
+  expect([(await run.hold()).needsHeartbeat, hasLease(run.server)]).toEqual([want, isLeased]);
+});
+
+describe("giveUpLease", () => {
+  it("replaces the lock once, however many ask for it", async () => {
+    const { server, warnings, hold } = newRun();
+    const lock = await hold();
+    await timed(Promise.all([lock.giveUpLease("a problem"), lock.giveUpLease("another problem")]));
+    expect([server.lock.id, hasLease(server), warnings]).toEqual([lock.id, false, [safeWithout]]);
+  });
+
+  it.each([
+    ["a write of the state", (lock) => lock.writeWhileHeld(() => sleep(3).then(() => []))],
+    ["a confirmation", (lock) => lock.confirm()],
+  ])("keeps the old lock until %s has ended", async (_, request) => {
+    const { server, locking, hold } = newRun();
+    const lock = await hold();
+    const { holder } = locking;
+    delayRequest(locking, "holder", 3);
+    void request(lock);
+    locking.holder = holder;
+    void lock.giveUpLease("a problem");
+    await pass(2);
+    expect(hasLease(server)).toBe(true);
+    await pass(1);
+    expect(hasLease(server)).toBe(false);
+  });
+
+  it.each([
+    { step: "confirmed", request: "holder" },
+    { step: "released", request: "unlock" },
+  ])("keeps a lock that cannot be $step, warns once, and says when it has succeeded", async ({ request }) => {
+    const { server, locking, warnings, hold } = newRun();
+    const lock = await hold();
+    const broken = vi.spyOn(locking, request).mockImplementation(refuse);
+    for (const problem of ["a problem", "another problem"]) {
+      await lock.giveUpLease(problem);
+      expect([hasLease(server), warnings]).toEqual([true, [mayBeTakenOver]]);
+    }
+    broken.mockRestore();
+    await lock.giveUpLease("a problem");
+    expect([hasLease(server), warnings]).toEqual([false, [mayBeTakenOver, safeWithout]]);
+  });
+
+  it("loses the lock to a run that gets in between, and never releases that run's lock", async () => {
+    const run = newRun();
+    const lock = await run.hold();
+    const { id } = lock;
+    loseRaceAfterUnlock(run);
+    await lock.giveUpLease("a problem");
+    expect([lock.id, await lock.confirm(), await lock.release()]).toEqual([id, "lost", []]);
+    expect([run.server.lock, run.warnings]).toEqual([otherLock, []]);
+  });
+
+  it("takes no new lock after the run has ended", async () => {
+    const { server, locking, warnings, hold } = newRun();
+    const lock = await hold();
+    delayAnswer(locking, "holder", 1);
+    await timed(Promise.all([lock.giveUpLease("a problem"), lock.release()]));
+    expect([server.lock, warnings]).toEqual([undefined, []]);
+  });
+});
+
+it.each([
+  { rule: "keeps the lock for a quarter of the lease", writeSeconds: 14, seconds: 14, isReplaced: false },
+  { rule: "replaces the lock after that", seconds: 15, isReplaced: true },
+  { rule: "waits at least two seconds", leaseMs: 1000, seconds: 2, isReplaced: true },
+  { rule: "keeps the lock if the write ends meanwhile", answerSeconds: 2, writeSeconds: 16, seconds: 17 },
+  { rule: "replaces the lock if the backend answers in time", answerSeconds: 7.5, seconds: 22.5, isReplaced: true },
+  { rule: "waits again after an outage of the whole backend", answerSeconds: 8, seconds: 38, isReplaced: true },
+])("while a snapshot with the heartbeat stalls, $rule", async (row) => {
+  const { leaseMs = 60_000, writeSeconds = 100, answerSeconds = 0, seconds, isReplaced = false } = row;
+  const { server, store, locking, hold } = newRun(undefined, { leaseMs });
+  store.sideObjects = undefined;
+  const lock = await hold();
+  const { id } = lock;
+  if (answerSeconds > 0) delayAnswer(locking, "holder", answerSeconds);
+  void lock.writeWhileHeld(() => sleep(writeSeconds).then(() => []));
+  const waited = await timed(lock.giveUpLeaseUnless(abortedAfter(writeSeconds * 1000)));
+  expect([waited.seconds, server.lock.id !== id]).toEqual([seconds, isReplaced]);
+});

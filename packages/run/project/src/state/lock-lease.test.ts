@@ -1,0 +1,156 @@
+import { dialects } from "@landform/dialect";
+import { StateManager } from "@landform/state";
+import { describe, expect, it } from "vitest";
+import { abortedAfter, useFakeClock } from "../../../../../tests/support/fake-clock.js";
+import { newRun, otherLock, refuse } from "../../../../../tests/support/locking-run.js";
+import { MemoryStateServer } from "../../../../../tests/support/memory-state-server.js";
+
+useFakeClock();
+
+const hour = 3600;
+const ago = (seconds: number) => Date.now() - seconds * 1000;
+const heartbeat = (age: number, lockId = "other") => ({ lockId, time: ago(age), leaseMs: 60_000 });
+const store = (server, json) => server.objects.set("heartbeat", Buffer.from(JSON.stringify(json)));
+const beat = (server, age: number, lockId?: string) => store(server, { version: 1, ...heartbeat(age, lockId) });
+
+/** Another run took the lock two hours ago, with a lease of 60 s. Its heartbeat is `age` seconds old. */
+function lockedServer(age?: number, lock = {}) {
+  const server = new MemoryStateServer();
+  const created = new Date(ago(2 * hour)).toISOString();
+  server.lock = { ...otherLock, created, info: "landform run other, lease 60s", ...lock };
+  if (age !== undefined) beat(server, age);
+  return server;
+}
+
+async function outcomeOf({ server, acquire }) {
+  const { lock, seconds } = await acquire();
+  if (lock !== undefined) expect([lock.id, lock.wasTakenOver]).toEqual([server.lock.id, true]);
+  return `${lock === undefined ? "refused" : "taken over"} after ${seconds} s`;
+}
+
+describe("a holder that has stopped beating", () => {
+  it.each([
+    { rule: "keeps the lock for its whole lease", age: 60, want: "refused after 0 s" },
+    { rule: "loses it once three more beats are seen to be missing", age: 61, want: "taken over after 15 s" },
+    { rule: "loses it to a run that waits for the lease", age: 50, timeoutMs: 99_000, want: "taken over after 15 s" },
+    {
+      rule: "keeps it for a lease if its clock was ahead",
+      age: -hour,
+      timeoutMs: 99_000,
+      want: "taken over after 63 s",
+    },
+    { rule: "is judged by its own lease", age: 2, info: "landform run a, lease 1.2s", want: "taken over after 0.3 s" },
+  ])("$rule", async ({ age, timeoutMs = 0, info, want }) => {
+    expect(await outcomeOf(newRun(lockedServer(age, info && { info }), { timeoutMs }))).toBe(want);
+  });
+
+  it("is named in one warning before the takeover, and in one after it", async () => {
+    const { warnings, hold } = newRun(lockedServer(61));
+    await hold();
+    expect(warnings).toEqual([
+      "The state lock seems abandoned: The state is locked by ann@laptop. The holder was last seen 61s ago, by its clock. This run takes the lock over unless a heartbeat arrives within 15s.",
+      "Took over an expired state lock: The lock other of ann@laptop had no heartbeat for longer than its lease, so this run released it.",
+    ]);
+  });
+
+  it.each([
+    { age: 20, want: "last seen 20s ago" },
+    { age: -hour, want: "last seen 0s ago" },
+  ])("is reported as $want while its lease lasts", async ({ age, want }) => {
+    const { warnings, acquire } = newRun(lockedServer(age));
+    expect([(await acquire()).errors[0].detail, warnings]).toEqual([expect.stringContaining(want), []]);
+  });
+
+  it("keeps the lock if the waiting run is interrupted", async () => {
+    expect(await outcomeOf(newRun(lockedServer(61), { signal: abortedAfter(7000) }))).toBe("refused after 7 s");
+  });
+
+  it("loses the lock to only one of two waiting runs", async () => {
+    const run = newRun(lockedServer(61));
+    const { unlock } = run.locking;
+    run.locking.unlock = (id) => {
+      run.server.lock = { ...otherLock, id: "faster" };
+      return unlock(id);
+    };
+    expect(await outcomeOf(run)).toBe("refused after 15 s");
+    expect([run.server.lock.id, run.warnings]).toEqual(["faster", [expect.stringContaining("seems abandoned")]]);
+  });
+});
+
+it.each([
+  { clock: "is right", skew: 0, timeoutMs: 99_000, want: "refused after 99 s" },
+  { clock: "is an hour behind", skew: hour, timeoutMs: 0, want: "refused after 5 s" },
+  { clock: "is an hour behind", skew: hour, timeoutMs: 99_000, want: "refused after 99 s" },
+])("a live holder whose clock $clock keeps the lock: $want", async ({ skew, timeoutMs, want }) => {
+  const server = lockedServer(skew);
+  setInterval(() => beat(server, skew), 5000);
+  expect(await outcomeOf(newRun(server, { timeoutMs }))).toBe(want);
+});
+
+it("watches a new holder from the start, even if its heartbeat has the same time", async () => {
+  const server = lockedServer(61);
+  setTimeout(() => {
+    server.lock = { ...server.lock, id: "next" };
+    beat(server, 61 + 9, "next");
+  }, 9000);
+  expect(await outcomeOf(newRun(server))).toBe("taken over after 25 s");
+});
+
+it.each([
+  { stored: "nothing", age: 61, want: "taken over after 15 s" },
+  { stored: "nothing", age: 1, want: "refused after 0 s" },
+  { stored: "an earlier lock's old one", earlierAge: hour, age: 1, want: "refused after 0 s" },
+  { stored: "an earlier lock's recent one", earlierAge: 0, age: 61, want: "taken over after 15 s" },
+])("a lock of $age s with $stored for a heartbeat is $want", async ({ age, earlierAge, want }) => {
+  const server = lockedServer(undefined, { created: new Date(ago(age)).toISOString() });
+  if (earlierAge !== undefined) beat(server, earlierAge, "earlier");
+  expect(await outcomeOf(newRun(server))).toBe(want);
+});
+
+describe("an old lock is never taken over", () => {
+  async function expectPlainRefusal({ acquire, warnings }) {
+    const { lock, errors, seconds } = await acquire();
+    expect([lock, seconds, warnings]).toEqual([undefined, 0, []]);
+    expect(errors[0].detail).toMatch(/^Error message: locked\n(Lock Info:|\n)/);
+  }
+
+  it.each([
+    ["is another tool's", { info: "" }],
+    ["only quotes a lease", { info: "after landform run other, lease 60s" }],
+    ["has a lease of no length", { info: "landform run other, lease 0s" }],
+    ["has neither a heartbeat nor a time", { created: "" }],
+  ])("if it %s", (_, lock) => expectPlainRefusal(newRun(lockedServer(undefined, lock))));
+
+  it.each([
+    ["its heartbeat is of a later version", ({ server }) => store(server, { ...heartbeat(hour), version: 2 })],
+    ["its heartbeat is incomplete", ({ server }) => store(server, { version: 1 })],
+    ["its heartbeat is no JSON", ({ server }) => server.objects.set("heartbeat", Buffer.from("{"))],
+    ["its heartbeat cannot be read", ({ sideObjects }) => Object.assign(sideObjects, { get: refuse })],
+    ["this run has no side objects", (run) => Object.assign(run.store, { sideObjects: undefined })],
+    ["the state is a local file", (run) => Object.assign(run.store, { writesUnchanged: true })],
+    [
+      "the store does not name the holder",
+      ({ locking }) => Object.assign(locking, { tryLock: async () => ({ kind: "held", message: "locked" }) }),
+    ],
+  ])("if %s", (_, change) => {
+    const run = newRun(lockedServer(hour));
+    change(run);
+    return expectPlainRefusal(run);
+  });
+
+  it("if leases are turned off", () => expectPlainRefusal(newRun(lockedServer(hour), { leaseMs: 0 })));
+});
+
+it.each([
+  { carries: "its expired heartbeat", age: 61, want: "taken over after 60 s" },
+  { carries: "its recent heartbeat", age: 59, want: "refused after 0 s" },
+  { carries: "another lock's expired heartbeat", age: 61, lockId: "earlier", want: "refused after 0 s" },
+  { carries: "no heartbeat", want: "refused after 0 s" },
+])("a lock without a lease, whose snapshot carries $carries, is $want", async ({ age, lockId, want }) => {
+  const server = lockedServer(undefined, { info: "" });
+  const manager = new StateManager(server.connect(), dialects.tofu);
+  const run = { id: "a", position: 0, batches: 0, running: [], next: [], heartbeat: heartbeat(age, lockId) };
+  manager.setJournal({ unresolved: [], ...(age === undefined ? { recovered: { run: "a", serial: 1 } } : { run }) });
+  expect(await manager.persist()).toEqual([]);
+  expect(await outcomeOf(newRun(server))).toBe(want);
+});
