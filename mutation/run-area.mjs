@@ -56,9 +56,9 @@ export async function runArea(name, { survivors, workers }) {
     vitest: { configFile: path.join(root, "mutation", "vitest.config.mjs"), related: false },
     concurrency: workers,
     timeoutMS: 30_000,
-    // Stryker does not notice a change to an unmutated source, so only a run of the survivors builds on the last one.
+    // The last report supplies only the mutants outside `mutate`. Stryker would not retry a constant after a test is added.
     incremental: true,
-    force: !survivors,
+    force: true,
     incrementalFile: reportOf(name),
     reporters: process.stdout.isTTY ? ["progress"] : [],
     logLevel: "warn",
