@@ -60,7 +60,7 @@ export async function runArea(name, { survivors, workers }) {
     incremental: true,
     force: true,
     incrementalFile: reportOf(name),
-    reporters: process.stdout.isTTY ? ["progress"] : [],
+    reporters: [process.stdout.isTTY ? "progress" : "progress-append-only"],
     logLevel: "warn",
     warnings: { slow: false },
   }).runMutationTest();
