@@ -3,7 +3,7 @@ import path from "node:path";
 import process from "node:process";
 import { followsJournal, formatJournalRecord, snapshotDigest, stateConflict } from "@landform/state";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { placeOf, provider, recordOf } from "../../../../../tests/support/journal-notation.js";
+import { placeOf, provider, recordOf, stateOf } from "../../../../../tests/support/journal-notation.js";
 import { finish, pass, startApply } from "../../../../../tests/support/journaled-apply.js";
 import { lockLost } from "./held-lock.js";
 import { JournalWriter } from "./journal-text.js";
@@ -122,6 +122,12 @@ describe("the first change of a state that does not exist", () => {
     const starts = ["a", "b"].map((name) => Promise.resolve(journal.begin(create(name))).then(serial));
     expect(await finish(Promise.all(starts))).toEqual([0, 0]);
     expect(followsJournal(batches()[0] ?? fileRecords(), manager.stored)).toBe(true);
+  });
+
+  it("leaves batches that fit no other snapshot with that serial", async () => {
+    const { play, batches, manager } = await startApply({ stored: null });
+    await play("create a");
+    expect(followsJournal(batches()[0], { ...manager.stored, state: stateOf("b=2") })).toBe(false);
   });
 
   it.each([
