@@ -91,6 +91,12 @@ export class Picture<Root extends RootSource = RootSource> {
     return this.#loadedOwnersOf(location);
   }
 
+  /** The names of the roots whose state is known, and passes `test`. */
+  async ownersWhere(test: (location: StateLocation) => boolean): Promise<readonly string[]> {
+    await this.#loadAll((await this.#outlinesWithStates()).namesWhere(({ states = [] }) => states.some(test)));
+    return [...this.#owners.values()].flat().flatMap(({ name, location }) => (test(location) ? name : []));
+  }
+
   /** For a caller that cannot wait: returns a function like `ownersOf`, which also gives the unloaded roots that may be owners. */
   async ownerLookup(): Promise<(location: StateLocation) => readonly StateOwner[]> {
     const outlines = await this.#outlinesWithStates();

@@ -47,6 +47,8 @@ describe("roots with one state", () => {
 
 describe("roots whose states agree in all known parts", () => {
   const partial = withoutBucket("db");
+  const inOtherBucket = s3('bucket = "other"', 'key = "db"');
+  const byLocal = (key) => ({ ...s3('bucket = "b"', "key = local.key"), "key.tofu": `locals { key = "${key}" }` });
   const fromProgram = 'run_cmd("account")';
 
   it.each([
@@ -57,11 +59,26 @@ describe("roots whose states agree in all known parts", () => {
       ["a, b"],
     ],
     ["get one warning if both are chosen and partly known", { a: partial, b: partial }, ["a", "b"], ["a, b"]],
+    ["get a warning if only the other one's state is known", { a: partial, b: db, c: known("web") }, ["a"], ["a, b"]],
+    [
+      "get one warning for each known state",
+      { a: partial, b: db, c: inOtherBucket },
+      ["a", "b", "c"],
+      ["a, b", "a, c"],
+    ],
     ["do not concern a third root", { a: partial, b: partial, c: known("web") }, ["c"], []],
+    ["are not those that are known to share a state", { a: db, b: db, c: withoutBucket("web") }, ["a"], []],
+    [
+      "are compared by the values of their locals",
+      { a: partial, b: byLocal("db"), c: byLocal("web") },
+      ["a"],
+      ["a, b"],
+    ],
     ["are not a root and itself", { a: partial, b: known("web") }, ["a"], []],
     ["do not include another root of which too little is known", { a: db, b: s3() }, ["a"], []],
     ["do not include a chosen root of which too little is known", { a: s3(), b: partial }, ["a"], []],
     ["include a root whose TypeScript is not run", { a: { ...db, "more.tf.ts": "" }, b: partial }, ["a"], ["a, b"]],
+    ["do not include a known unit that never runs", { a: partial, b: unit('"b"', "skip = true") }, ["a"], []],
     ["include a unit", { a: db, b: unit(fromProgram) }, ["a"], ["a, b"]],
     ["do not include a unit that never runs", { a: db, b: unit(fromProgram, "skip = true") }, ["a"], []],
   ])("%s", async (_, roots, chosen, lists) => {

@@ -22,7 +22,7 @@ export async function sharedStateErrors<Root extends RootSource>(
   });
 }
 
-/** A warning if the state of a root is only partly known, and all its known parts are those of one of the `chosen` roots. */
+/** A warning if one of the `chosen` roots and another agree in all known parts of their states, and either is only partly known. */
 export async function sharedStateWarnings(
   picture: Picture,
   chosen: ReadonlySet<string>,
@@ -32,18 +32,27 @@ export async function sharedStateWarnings(
   const { agreesInKnownParts, partialStateOf } = await import("../states/partial-state.js");
   const partial = new Map<string, StateLocation>();
   for (const root of unlocated.flatMap((name) => picture.roots.get(name) ?? [])) {
-    const state = root.unit?.isExcluded || root.former ? undefined : await partialStateOf(root, picture.scanner);
+    const state = isInUse(root) ? await partialStateOf(root, picture.scanner) : undefined;
     if (state !== undefined) partial.set(root.name, state);
   }
   const lists = new Set<string>();
   for (const name of chosen) {
     const own = (await picture.load(name))?.location ?? partial.get(name);
-    const alike = [...partial].filter(([other, state]) => other !== name && own && agreesInKnownParts(state, own));
-    if (alike.length > 0) lists.add(abbreviatedNameList([name, ...alike.map(([other]) => other)].sort()));
+    if (own === undefined) continue;
+    const partlyKnown = [...partial].filter(([, state]) => agreesInKnownParts(state, own)).map(([other]) => other);
+    const known = partial.has(name) ? await picture.ownersWhere((state) => agreesInKnownParts(own, state)) : [];
+    // A chosen root with a known state finds this one in its own turn.
+    const unchosen = known.filter((other) => !chosen.has(other) && isInUse(picture.roots.get(other)));
+    const names = new Set([name, ...partlyKnown, ...unchosen]);
+    if (names.size > 1) lists.add(abbreviatedNameList([...names].sort()));
   }
   return [...lists].map((list) => ({
     severity: "warning",
     summary: "Two roots may share one state",
     detail: `${list} agree in all known parts of their backend settings. If the rest is equal too, they would destroy each other's objects. Give each its own key, or write out the settings that differ.`,
   }));
+}
+
+function isInUse(root: RootSource | undefined): boolean {
+  return !root?.unit?.isExcluded && !root?.former;
 }
