@@ -124,6 +124,27 @@ describe("after a failure", () => {
   });
 });
 
+const byDirectory = "for_each = toset([path.cwd])";
+
+test.for([
+  ["the object", object("a", zone, byDirectory)],
+  [
+    "an update that it waits for",
+    named("u", "u", `${byDirectory}\nvalue = $V\n${afterSite}`) + object("a", zone, "depends_on = [test_object.u]"),
+  ],
+])("nothing is destroyed if %s is no longer declared when the plan is applied", async ([, source]) => {
+  expect(await change(source, { zone: "2", applying: { directories: { cwd: "/other", root: "." } } })).toMatchObject({
+    log: "update site",
+    errors: ["Planned instance is no longer declared"],
+  });
+});
+
+test("a change that is not conditional still waits only for the instance that it refers to", async () => {
+  const list = named("p", "p${count.index}", "count = 2\nvalue = $V");
+  const source = object("a", zone) + list + named("u", "u", "value = test_object.p[0].result");
+  expect((await change(source, { failing: ["update p1"] })).log).toContain("update u");
+});
+
 test("a saved plan that marks the child of a certain replacement has both replaced", async () => {
   const editPlan = (planned) => ({
     ...planned,

@@ -137,6 +137,11 @@ describe("an object that a provider with unknown settings has missed", () => {
       { log: expect.stringMatching(/create shop.default$/), errors: [] },
     ],
     ["stays if that parent is only updated", named("p", "shop", "value = $V") + named("q", "q"), stillExists],
+    [
+      "stays if the new parent's name is unknown",
+      named("p", `p${nothing}`, 'fixed = "$V"') + named("q", "q"),
+      stillExists,
+    ],
     ["stays if its ID does not name the new parent", named("p", "shop") + object("q", '"$V"'), stillExists],
   ])("and that needs a change %s", async ([, parents, want]) => {
     const source = parents + missed('owner = "o$V"', "depends_on = [test_object.p, test_object.q]");
