@@ -164,7 +164,7 @@ it("hides no old value when a root that is opened with secretVariables takes its
   expect(await (await (await root("b")).plan()).markdown()).toContain('"small" -> "large"');
 }, 120_000);
 
-describe("what only the state has left of another root's secret", { tags: ["long"] }, { timeout: 120_000 }, () => {
+describe("what only the state has left of another root's secret", { tags: ["long"], timeout: 120_000 }, () => {
   it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {
     const { text, shown } = await edited(linked(derived + secretKey), linked(keyed('toset(["new-1"])')));
     expect(text).toContain('terraform_data.k["(sensitive value 1)"] will be destroyed');
