@@ -1,3 +1,4 @@
+// @module-tag long
 import { loadConfig, parseInputs, parseVariablesFile, prepareInputValue, type RawInput } from "@landform/config";
 import { asNumber, isInfinite, type Value, walkValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { loadConfig, prepareInputValue } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";

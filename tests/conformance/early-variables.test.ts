@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { useOwnFolders } from "../own-folder.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 // The engine has no undefined, Map or Set. A program that asks about those in a result of compute gets JavaScript's answer, or is refused.
 import { open } from "landform";
 import { expect, it } from "vitest";

@@ -37,7 +37,7 @@ it("adopts a released journal only on request if its state file has been deleted
   expect(await run("state recover -adopt")).toContain("Adopted terraform_data.finished[1]");
 });
 
-it("applies a released plan of many states", async () => {
+it("applies a released plan of many states", { tags: ["long"] }, async () => {
   const { run } = copyOf("many-states");
   await run("apply -all all.plan");
   const id = await run("-chdir=net output -raw id");
@@ -87,7 +87,7 @@ it("applies a released plan of Terragrunt units, and hides what their released m
   expect(plan).not.toMatch(/stored-secret/i);
 });
 
-it("applies a released plan that moves an object to another state", async () => {
+it("applies a released plan that moves an object to another state", { tags: ["long"] }, async () => {
   const { run, read } = copyOf("moves");
   await run("show -all all.plan");
   await run("apply -all all.plan");

@@ -11,7 +11,7 @@ const extra = (setting) => `terraform {\nextra_arguments "x" {\ncommands = ["pla
 const unit = (name, config, module = passes) => ({ [`${name}/terragrunt.hcl`]: config, [`${name}/main.tf`]: module });
 const applied = async (files) => (await (await openAll({ directory: sandbox(files).directory })).apply()).outputs;
 
-describe("what hooks and dependencies change", () => {
+describe("what hooks and dependencies change", { tags: ["long"] }, () => {
   it.each([
     ["before", "apply"],
     ["after", "init"],

@@ -1,3 +1,4 @@
+// @module-tag long
 import { declarationsOf } from "landform";
 import { component, known, module, output, resource, variable } from "landform/config";
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import path from "node:path";
 import { definePolicy } from "@landform/policy";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { symlink } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { editFiles, withCursor } from "../testdata/edit-files.js";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { added, afterSite, change, createFirst, named, nothing, object, zone } from "../testing/conditional-fixture.js";
 

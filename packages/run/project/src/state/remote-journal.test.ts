@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { LocalBackend } from "@landform/backends";

@@ -1,3 +1,4 @@
+// @module-tag long
 import { emptyState } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { applied, formatState, planned } from "../../../testing/engine-fixture.js";
