@@ -166,19 +166,32 @@ describe("an object with a generated password", () => {
     expect((await planEdit(source)).conditional).toBe(want);
   });
 
-  const nested = (repetition) => ({
-    "main.tf": call("m", repetition, `zone = ${zone}`),
-    "m/main.tf": `variable "zone" {}\n${one}${table("a", "fixed = var.zone", using())}${call("n", using())}`,
-    "m/n/main.tf": `variable "password" { ephemeral = true }${other("$V - 1", "password = var.password")}`,
+  const withPassword = (...lines) =>
+    `variable "zone" {}\n${one}${table("a", "fixed = var.zone", using())}${lines.join("\n")}`;
+
+  test.for([
+    ["is replaced if its module passes that password down to a new object", ""],
+    ["is replaced if that module is repeated too", "count = 1"],
+  ])("%s", async ([, repetition]) => {
+    const source = {
+      "main.tf": call("m", repetition, `zone = ${zone}`),
+      "m/main.tf": withPassword(call("n", using())),
+      "m/n/main.tf": `variable "password" { ephemeral = true }${other("$V - 1", "password = var.password")}`,
+    };
+    expect((await planEdit(source)).conditional).toBe("");
   });
 
-  test("is replaced if its module passes that password down to a new object", async () => {
-    expect((await planEdit(nested(""))).conditional).toBe("");
+  test("is replaced if its repeated module passes that password up to a new object", async () => {
+    const source = {
+      "main.tf": call("m", "count = 1", `zone = ${zone}`) + other("$V - 1", "password = module.m[0].password"),
+      "m/main.tf": withPassword('output "password" {\nvalue = ephemeral.db_password.p.result\nephemeral = true\n}'),
+    };
+    expect((await planEdit(source)).conditional).toBe("");
   });
 
-  // A known gap: `placesOf` gives the password one place inside a repeated module, and another below it.
-  test.fails("is replaced if that module is repeated too", async () => {
-    expect((await planEdit(nested("count = 1"))).conditional).toBe("");
+  test("may stay if only a new instance of its module has a new object", async () => {
+    const source = { "main.tf": call("m", "count = $V", `zone = ${zone}`), "m/main.tf": withPassword() };
+    expect((await planEdit(source)).conditional).toBe("a");
   });
 
   test.for([

@@ -132,13 +132,20 @@ function placesOf(blocks: readonly { readonly address: ConfigResource }[], seenF
   );
 }
 
-/** A cause and an effect that use one ephemeral block have a place in common, unless each reads only its own instance of it. */
+/**
+ * A cause and an effect that use one ephemeral block have a place in common, unless each reads only its own instance of it:
+ * that of its key, or that of the module instance around it.
+ */
 function ephemeralPlaces(change: Change, side: Side, blocks: ChangedBlocks): readonly string[] {
   const otherSide = side === "causes" ? "effects" : "causes";
+  const parts = (own: string | undefined): readonly string[] => [own ?? `any of ${side}`, `any of ${otherSide}`];
   return ephemeralsUsedBy(change, blocks).flatMap((block) => {
+    const around = change.address.module.slice(0, block.address.module.length);
+    const isInside = modulesEqual(block.address.module, moduleOf(around));
     const isByKey = blocks.inputsOf(change)?.ephemeralsByOwnKey.includes(block);
-    const parts = [isByKey ? `key ${change.address.key}` : `any key of ${side}`, `any key of ${otherSide}`];
-    return placesOf([block], change).flatMap((place) => parts.map((part) => `${place} ${part}`));
+    const modules = parts(isInside ? formatModuleInstance(around) : undefined);
+    const keys = parts(isByKey ? `key ${change.address.key}` : undefined);
+    return modules.flatMap((module) => keys.map((key) => `${formatConfigResource(block.address)} in ${module} ${key}`));
   });
 }
 
