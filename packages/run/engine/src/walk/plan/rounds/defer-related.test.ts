@@ -188,6 +188,39 @@ describe("an ephemeral resource", () => {
     },
   ])("$rule", expectCut);
 
+  describe("in a repeated module", () => {
+    const output = 'output "password" {\n value = ephemeral.test_random.key.result\n ephemeral = true\n}\n';
+    const fromModule = "password = module.m[0].password";
+    /** `inside` is a module with two instances, which each get a `size`. */
+    const files = (outside, inside, size = "1") => ({
+      "main.tf": `${outside}module "m" {\n source = "./m"\n count = 2\n size = ${size}\n}\n`,
+      "m/main.tf": `variable "size" {}\n${random("key")}${output}${inside}`,
+    });
+    const sized = resource("vm.sized", "count = var.size", passwordFrom("key"));
+    const firstSize = (v) => (v === 1 ? "1" : "[test_site.source.result.count, 1][count.index]");
+
+    it.each([
+      {
+        rule: "makes its users wait for one outside the module",
+        history: (v) => files(source(v) + user(v, fromModule), added(v, resource("net.new", passwordFrom("key")))),
+        now: "update source",
+        later: "module.m[0].new, module.m[1].new, user[*]",
+      },
+      {
+        rule: "makes a user outside the module wait for one inside",
+        history: (v) => files(source(v) + added(v, resource("net.new", fromModule)), sized, firstSize(v)),
+        now: "update source",
+        later: "module.m[0].sized[*], new",
+      },
+      {
+        rule: "does not tie the users in different instances",
+        history: (v) => files(source(v), sized + added(v, resource("net.new", passwordFrom("key"))), firstSize(v)),
+        now: "create module.m[1].new, update source",
+        later: "module.m[0].new, module.m[0].sized[*]",
+      },
+    ])("$rule", expectCut);
+  });
+
   it("is not opened before a dependency that waits has been created", async () => {
     const vault = resource("vm.vault") + random("token", "count = 2", "depends_on = [test_vm.vault]");
     const project = await projectWith((v) => source(v) + user(v) + added(v, vault));

@@ -7,6 +7,7 @@ import { isEphemeral } from "../../../graph/vertex.js";
 import { canTrigger } from "../../../resource/replace-triggers.js";
 import { typeOf } from "../../conditional/changed-blocks.js";
 import { deferUnverifiable } from "../defer-unverifiable.js";
+import { EphemeralUsers } from "./ephemeral-users.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
 
@@ -16,8 +17,7 @@ interface Waiting {
   readonly usedBlocks: Set<string>;
   /** The types of their existing objects, by `typeOf`. */
   readonly types: Set<string>;
-  /** By `EphemeralUse.name`. */
-  readonly ephemerals: Set<string>;
+  readonly ephemerals: EphemeralUsers;
 }
 
 /**
@@ -26,7 +26,7 @@ interface Waiting {
  */
 export function deferRelated(round: Round, needed: ReadonlySet<string>): ReadonlySet<string> {
   const { results } = round.run;
-  const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new Set() };
+  const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new EphemeralUsers() };
   // These objects may give up a name in this round, which is free only in the next.
   for (const change of results.changes)
     if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
@@ -46,8 +46,7 @@ function addWaiting(waiting: Waiting, deferred: readonly DeferredChange[], round
     for (const name of object.stored.dependencies) waiting.usedBlocks.add(name);
     for (const name of dependenciesOf(blockOf(object), round)) waiting.usedBlocks.add(name);
   }
-  for (const { change } of deferred)
-    for (const { name } of ephemeralsSentBy(change, round)) waiting.ephemerals.add(name);
+  for (const { change, address } of deferred) waiting.ephemerals.add(ephemeralsSentBy(change, round), address);
 }
 
 function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round): boolean {
@@ -73,7 +72,7 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
     mayProveNeedless(change) ||
     results.hasDeferred(module, dependenciesOf(name, round)) ||
     round.inputsOf(block).changesInEveryPlan ||
-    ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.has(use.name))
+    ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.find(use) !== undefined)
   );
 }
 

@@ -6,13 +6,8 @@ import { errorAt } from "../../../diagnostics.js";
 import type { ResourceVertex } from "../../../graph/vertex.js";
 import { recordValue } from "../../walk.js";
 import { planResource } from "../plan-resource.js";
+import { type EphemeralUse, EphemeralUsers } from "./ephemeral-users.js";
 import { blockOf, type Round } from "./round.js";
-
-export interface EphemeralUse {
-  readonly block: ResourceVertex;
-  /** The block's address, in the user's module instance if the user is inside the block's module. */
-  readonly name: string;
-}
 
 /** The ephemeral values that applying a change gives to its provider or its provisioners. */
 export function ephemeralsSentBy(change: ResourceInstanceChange, round: Round): readonly EphemeralUse[] {
@@ -34,14 +29,14 @@ export async function splitEphemerals(round: Round): Promise<readonly Diagnostic
   const { changes, deferred } = round.run.results;
   const storedBy = (change: ResourceInstanceChange): readonly EphemeralUse[] =>
     ephemeralsSentBy(change, round).filter(() => change.change.action !== "update" || changesVersion(change));
-  const laterUsers = new Map(
-    deferred.flatMap(({ change, address }) => storedBy(change).map(({ name }) => [name, address])),
-  );
+  const laterUsers = new EphemeralUsers();
+  for (const { change, address } of deferred) laterUsers.add(storedBy(change), address);
   const checked = new Set<ResourceVertex>();
   const errors: Diagnostic[] = [];
-  for (const change of laterUsers.size === 0 ? [] : changes) {
-    for (const { block, name } of storedBy(change)) {
-      const later = laterUsers.get(name);
+  for (const change of changes) {
+    for (const use of storedBy(change)) {
+      const { block, name } = use;
+      const later = laterUsers.find(use);
       if (later === undefined || checked.has(block)) continue;
       checked.add(block);
       if (!(await differsEachTime(block, round))) continue;
@@ -56,9 +51,10 @@ export async function splitEphemerals(round: Round): Promise<readonly Diagnostic
 /** Whether a waiting object uses a generated value that a new object gets now. Only its provider can tell if it is replaced too. */
 export async function maySplitEphemeral(round: Round): Promise<boolean> {
   const { changes, deferred } = round.run.results;
-  const waiting = new Set(deferred.flatMap(({ change }) => ephemeralsSentBy(change, round)).map(({ name }) => name));
+  const waiting = new EphemeralUsers();
+  for (const { change, address } of deferred) waiting.add(ephemeralsSentBy(change, round), address);
   const sent = changes.flatMap((each) => (each.change.action === "update" ? [] : ephemeralsSentBy(each, round)));
-  for (const block of new Set(sent.filter(({ name }) => waiting.has(name)).map(({ block }) => block)))
+  for (const block of new Set(sent.filter((use) => waiting.find(use) !== undefined).map(({ block }) => block)))
     if (await differsEachTime(block, round)) return true;
   return false;
 }

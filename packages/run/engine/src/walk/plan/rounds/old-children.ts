@@ -1,10 +1,10 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
 import { asString, dynamicNull, type Value, walkValue, withoutMarksDeep } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { resourceSchema } from "../../../providers/schemas.js";
 import { valueAt } from "../../../resource/value-at.js";
 import { delimited, handlesOf, isChangedIn, namesOf } from "../../conditional/object-names.js";
+import { EphemeralUsers } from "./ephemeral-users.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 
@@ -23,19 +23,18 @@ export function childrenOf(
     forcingTexts(change).some((text) => handles.has(text));
   const { changes, deferred } = round.run.results;
   const open = changes.filter((change) => !needed.has(blockOf(change)));
-  const sentBy = (change: ResourceInstanceChange): readonly string[] =>
-    ephemeralsSentBy(change, round).map(({ name }) => name);
-  const uses = [...open, ...deferred.map(({ change }) => change)].flatMap((change) =>
-    sentBy(change).map((name) => ({ name, block: blockOf(change) })),
+  const unsettled = [...open, ...deferred.map(({ change }) => change)];
+  const users = new EphemeralUsers();
+  for (const change of unsettled) users.add(ephemeralsSentBy(change, round), blockOf(change));
+  const sharing = unsettled.filter((change) =>
+    ephemeralsSentBy(change, round).some((use) => users.find(use, blockOf(change)) !== undefined),
   );
-  const usesByName = groupBy(uses, ({ name }) => name);
-  const sharing = uses.filter(({ name, block }) => usesByName.get(name)?.some((other) => other.block !== block));
   const bound = new Set(open.filter(holdsHandle).map(blockOf));
   const undecided = open
     .filter(mayProveNeedless)
     .map(blockOf)
     .filter((name) => !bound.has(name));
-  const harmful = new Set([...undecided, ...sharing.map(({ block }) => block)]);
+  const harmful = new Set([...undecided, ...sharing.map(blockOf)]);
   return dependentsOf(parents, candidates, round).filter(
     (change) => ![blockOf(change), ...dependenciesOf(blockOf(change), round)].some((name) => harmful.has(name)),
   );
