@@ -107,6 +107,14 @@ describe("providers that are part of landform", () => {
     expect(rendered(await selectionProblems(await open()))).toContain("has none of the checksums");
   });
 
+  it("do not let init install a package that differs from the lock file", async () => {
+    write("main.tf", needsRandom);
+    release(randomName, "3.5.0");
+    await init(await open());
+    write(`mirror/${randomName}/3.5.0/${platform}/terraform-provider-random_v3.5.0`, "changed");
+    expect((await init(await open())).problems).toContain("has none of the checksums");
+  });
+
   it("leave the lock of another tool alone", async () => {
     write("main.tf", needsRandom);
     mkdirSync(path.join(folder, "mirror"));
