@@ -27,7 +27,10 @@ Areas: ${areaNames.join(", ")}`);
 }
 
 // Stryker is large, and few people need it, so it is no dependency of the repository itself.
-if (!existsSync(path.join(root, "mutation", "node_modules"))) runNpm(["ci"], path.join(root, "mutation"));
+if (!existsSync(path.join(root, "mutation", "node_modules"))) {
+  console.error("Installing Stryker into mutation/node_modules");
+  runNpm(["ci"], path.join(root, "mutation"));
+}
 const { isCaught, isMissed, mutantsOf, runArea } = await import("./run-area.mjs");
 
 const oneLine = (code) => code.replace(/\s+/g, " ").replace(/(?<=^.{100}).+/, "...");

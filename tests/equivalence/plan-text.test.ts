@@ -30,7 +30,7 @@ function planText(text: string): string {
 
 countAbsentCases(38);
 
-describe.skipIf(!haveSuites)("plan text of the equivalence cases, from their plan JSON", () => {
+describe.skipIf(!haveSuites)("plan text of the equivalence cases, from their plan JSON (needs LANDFORM_SUITES)", () => {
   it.each(cases)("%s", async (name) => {
     const read = (file: string): string => readFileSync(path.join(root, file), "utf8");
     const plan: PlanDocument = JSON.parse(read(`outputs/${name}/plan.json`));

@@ -25,14 +25,17 @@ output "all" { value = join(" ", [provider::raw::prefixed("x"), terraform_data.d
   "cli.tfrc": 'provider_installation {\n  dev_overrides { "landform.test/fixtures/raw" = "bin" }\n}\n',
 };
 
-it.skipIf(fixtures === "")("OpenTofu's dialect calls the functions that a provider's configuration adds", async () => {
-  const box = sandbox(files);
-  cpSync(path.join(fixtures, "raw"), path.join(box.directory, "bin", "terraform-provider-raw"));
-  const options = { dialect: "tofu", env: { TF_CLI_CONFIG_FILE: path.join(box.directory, "cli.tfrc") } } as const;
-  await box.run(["get"], options);
-  expect(await box.run(["apply", "-auto-approve", "-no-color"], options)).toMatchObject({
-    code: 0,
-    stderr: "",
-    stdout: expect.stringContaining('all = "a-x a-b-x a-b-m"'),
-  });
-});
+it.skipIf(fixtures === "")(
+  "OpenTofu's dialect calls the functions that a provider's configuration adds (needs Go)",
+  async () => {
+    const box = sandbox(files);
+    cpSync(path.join(fixtures, "raw"), path.join(box.directory, "bin", "terraform-provider-raw"));
+    const options = { dialect: "tofu", env: { TF_CLI_CONFIG_FILE: path.join(box.directory, "cli.tfrc") } } as const;
+    await box.run(["get"], options);
+    expect(await box.run(["apply", "-auto-approve", "-no-color"], options)).toMatchObject({
+      code: 0,
+      stderr: "",
+      stdout: expect.stringContaining('all = "a-x a-b-x a-b-m"'),
+    });
+  },
+);

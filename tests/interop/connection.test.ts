@@ -24,7 +24,7 @@ const fixtures = inject("fixtures");
 const executable = path.join(fixtures, "framework");
 const name = "landform.test/fixtures/framework";
 
-describe.skipIf(fixtures === "")("connections to a provider", () => {
+describe.skipIf(fixtures === "")("connections to a provider (needs Go)", () => {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-connection-"));
   const env = { ...process.env, PLUGIN_UNIX_SOCKET_DIR: directory };
   const startRaw = (rule: string, options?: Pick<PluginOptions, "log" | "startTimeoutMs">) =>
@@ -176,7 +176,7 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
   it.skipIf(process.platform !== "linux").each([
     { title: "provider", isWrapped: false },
     { title: "provider behind a wrapper script", isWrapped: true },
-  ])("end the $title when our process is killed", async ({ isWrapped }) => {
+  ])("end the $title when our process is killed (needs Linux)", async ({ isWrapped }) => {
     const wrapper = path.join(directory, "wrapper");
     writeFileSync(wrapper, `#!/bin/sh\n"${executable}"\nexit\n`, { mode: 0o755 });
     const script = path.join(directory, "host.cjs");

@@ -7,7 +7,7 @@ import { fromJson, noBytes, objectOf, resourceOf, toJson, unknown } from "./prov
 const fixtures = inject("fixtures");
 const name = "landform.test/fixtures/framework";
 
-describe.skipIf(fixtures === "")("a provider on the plugin framework (protocol 6)", () => {
+describe.skipIf(fixtures === "")("a provider on the plugin framework (protocol 6) (needs Go)", () => {
   let provider: Provider;
   let thing: Awaited<ReturnType<typeof resourceOf>>;
   beforeAll(async () => {

@@ -65,7 +65,7 @@ const cases: readonly Case[] = [
 ];
 
 describe.skipIf(fixtures === "")("provisioner plugins (needs Go)", () => {
-  it.skipIf(!haveTerraform).each(cases)("match terraform: $name", async (one) => {
+  it.skipIf(!haveTerraform).each(cases)("match terraform: $name (needs terraform)", async (one) => {
     const [ours, theirs] = await Promise.all([transcript(ourTerraform, one), transcript(realTerraform, one)]);
     expect(withoutExplanations(ours)).toBe(withoutExplanations(theirs));
     expect(ours.replaceAll("\n", " ")).toContain(one.shows);

@@ -8,7 +8,7 @@ import { noBytes, objectOf, toJson } from "./provider-under-test.js";
 
 const fixtures = inject("fixtures");
 
-describe.skipIf(fixtures === "").each([5, 6])("rare calls, protocol %i", (protocol) => {
+describe.skipIf(fixtures === "").each([5, 6])("rare calls, protocol %i (needs Go)", (protocol) => {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
   const journal = path.join(directory, "journal");
   let provider: Provider;
@@ -104,7 +104,7 @@ describe.skipIf(fixtures === "").each([5, 6])("rare calls, protocol %i", (protoc
   });
 });
 
-describe.skipIf(fixtures === "")("a call that takes long", () => {
+describe.skipIf(fixtures === "")("a call that takes long (needs Go)", () => {
   it("ends early when the provider is told to stop", async () => {
     const directory = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
     const journal = path.join(directory, "journal");

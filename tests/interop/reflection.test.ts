@@ -12,7 +12,7 @@ const thing = defineResource({
   create: ({ planned }) => planned,
 });
 
-describe.skipIf(fixtures === "")("a Go client that knows a served provider only through reflection", () => {
+describe.skipIf(fixtures === "")("a Go client that knows a served provider only through reflection (needs Go)", () => {
   let target = "";
   beforeAll(async () => {
     const provider = defineProvider({ name: "test", version: "1.0.0", resources: [thing] }).open();

@@ -19,7 +19,7 @@ async function entriesAfterValidate(box: Sandbox, env = {}): Promise<readonly nu
   return existsSync(cache) ? readdirSync(cache).map((name) => statSync(path.join(cache, name)).ino) : [];
 }
 
-describe.skipIf(fixtures === "")("the schema cache", () => {
+describe.skipIf(fixtures === "")("the schema cache (needs Go)", () => {
   it("is reused until the environment changes", async () => {
     const box = sandbox(files);
     cpSync(path.join(fixtures, "sdk"), path.join(box.directory, program));

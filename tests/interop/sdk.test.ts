@@ -7,7 +7,7 @@ import { objectOf, resourceOf, toJson, unknown } from "./provider-under-test.js"
 const fixtures = inject("fixtures");
 const name = "landform.test/fixtures/sdk";
 
-describe.skipIf(fixtures === "")("a provider on the plugin SDK (protocol 5)", () => {
+describe.skipIf(fixtures === "")("a provider on the plugin SDK (protocol 5) (needs Go)", () => {
   let provider: Provider;
   let thing: Awaited<ReturnType<typeof resourceOf>>;
   beforeAll(async () => {

@@ -35,7 +35,7 @@ describe("winrm connections", () => {
       shows: completed,
     },
     { name: "a forbidden script path", connection: { script_path: "C:/Windows/Temp/a.cmd" }, shows: "cannot be in" },
-  ])("match terraform: $name", async (one) => {
+  ])("match terraform: $name (needs terraform)", async (one) => {
     const [ours, theirs] = await Promise.all([provision(ourTerraform, one), provision(realTerraform, one)]);
     expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
     expect(ours.text).toContain(one.shows);

@@ -66,7 +66,7 @@ async function librarySession(signal = new AbortController().signal) {
   return { project, session };
 }
 
-describe.skipIf(!haveTerraform)("taking turns with Terraform", { timeout: 120_000 }, () => {
+describe.skipIf(!haveTerraform)("taking turns with Terraform (needs terraform)", { timeout: 120_000 }, () => {
   it.each([
     { block: cloud, workspaces: 'tags = { team = "x" }' },
     { block: remote, workspaces: 'prefix = "a"' },

@@ -65,7 +65,7 @@ describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { 
   it.skipIf(!haveTerraform).each([
     { path: "small", gzip: false, size: 10 },
     { path: "chunked", gzip: true, size: 600_000 },
-  ])("shares workspaces and $path states with Terraform", async ({ path, gzip, size }) => {
+  ])("shares workspaces and $path states with Terraform (needs terraform)", async ({ path, gzip, size }) => {
     const here = configured(`path = "${path}"\ngzip = ${gzip}`);
     await run(here, "landform", "init");
     await run(here, "landform", "workspace new x");
@@ -82,7 +82,7 @@ describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { 
     expect(await read(`kv/${path}?keys`)).toBe("");
   });
 
-  it.skipIf(!haveTerraform)("shares locks with Terraform", async () => {
+  it.skipIf(!haveTerraform)("shares locks with Terraform (needs terraform)", async () => {
     const here = configured('path = "locked"');
     const { locking } = await openStore(here);
     const attempt = await locking.tryLock(lockInfo);

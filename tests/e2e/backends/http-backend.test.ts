@@ -42,74 +42,78 @@ async function mustRun(tool: Tool, here: Sandbox, argv: readonly string[], optio
   return result.stdout;
 }
 
-describe.skipIf(!haveTerraform)("requests to a server that keeps a state", { timeout: 120_000 }, () => {
-  /** What must be the same, whoever asks: ids, times and lineages are others each time. */
-  function comparable({ method, path: target, headers, body }: RecordedRequest) {
-    const text = body
-      .replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, "UUID")
-      .replaceAll(/"Created":"[^"]*"/g, '"Created":"TIME"');
-    const { authorization, "content-type": type, "content-md5": md5 } = headers;
-    return {
-      method,
-      target: target.replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, "UUID"),
-      authorization,
-      type,
-      hasMd5: md5 !== undefined,
-      body: text,
-    };
-  }
+describe.skipIf(!haveTerraform)(
+  "requests to a server that keeps a state (needs terraform)",
+  { timeout: 120_000 },
+  () => {
+    /** What must be the same, whoever asks: ids, times and lineages are others each time. */
+    function comparable({ method, path: target, headers, body }: RecordedRequest) {
+      const text = body
+        .replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, "UUID")
+        .replaceAll(/"Created":"[^"]*"/g, '"Created":"TIME"');
+      const { authorization, "content-type": type, "content-md5": md5 } = headers;
+      return {
+        method,
+        target: target.replaceAll(/[0-9a-f]{8}-[0-9a-f-]{27}/g, "UUID"),
+        authorization,
+        type,
+        hasMd5: md5 !== undefined,
+        body: text,
+      };
+    }
 
-  async function requestsOf(tool: Tool, lines: string) {
-    server.states.clear();
-    const env = { LANDFORM_REMOTE_JOURNAL: "off" };
-    const here = sandbox(inHttp(lines));
-    for (const argv of [
-      ["init"],
-      ["apply", "-auto-approve"],
-      ["plan"],
-      ["plan", "-lock=false"],
-      ["output"],
-      ["state", "list"],
-      ["state", "pull"],
-      ["state", "rm", "terraform_data.a"],
-    ])
-      await mustRun(tool, here, argv, { env });
-    here.write({ "pushed.tfstate": server.states.get("/s")?.replace(/"serial": \d+/, '"serial": 9') ?? "" });
-    await mustRun(tool, here, ["state", "push", "pushed.tfstate"]);
-    await mustRun(tool, here, ["destroy", "-auto-approve"], { env });
-    here.write(inFiles);
-    await mustRun(tool, here, ["init", "-force-copy"]);
-    return withoutChecks(server.takeRequests()).map(comparable);
-  }
+    async function requestsOf(tool: Tool, lines: string) {
+      server.states.clear();
+      const env = { LANDFORM_REMOTE_JOURNAL: "off" };
+      const here = sandbox(inHttp(lines));
+      for (const argv of [
+        ["init"],
+        ["apply", "-auto-approve"],
+        ["plan"],
+        ["plan", "-lock=false"],
+        ["output"],
+        ["state", "list"],
+        ["state", "pull"],
+        ["state", "rm", "terraform_data.a"],
+      ])
+        await mustRun(tool, here, argv, { env });
+      here.write({ "pushed.tfstate": server.states.get("/s")?.replace(/"serial": \d+/, '"serial": 9') ?? "" });
+      await mustRun(tool, here, ["state", "push", "pushed.tfstate"]);
+      await mustRun(tool, here, ["destroy", "-auto-approve"], { env });
+      here.write(inFiles);
+      await mustRun(tool, here, ["init", "-force-copy"]);
+      return withoutChecks(server.takeRequests()).map(comparable);
+    }
 
-  /** Before it writes, landform reads the state again and repeats its lock request. */
-  function withoutChecks(requests: readonly RecordedRequest[]) {
-    const isRepeated = ({ method, body }: RecordedRequest, index: number) =>
-      requests.slice(0, index).some((earlier) => earlier.method === method && earlier.body === body);
-    return requests.filter(
-      (request, index) => !["GET", "LOCK"].includes(request.method) || !isRepeated(request, index),
+    /** Before it writes, landform reads the state again and repeats its lock request. */
+    function withoutChecks(requests: readonly RecordedRequest[]) {
+      const isRepeated = ({ method, body }: RecordedRequest, index: number) =>
+        requests.slice(0, index).some((earlier) => earlier.method === method && earlier.body === body);
+      return requests.filter(
+        (request, index) => !["GET", "LOCK"].includes(request.method) || !isRepeated(request, index),
+      );
+    }
+
+    it.each(["", 'update_method = "PUT"'])(
+      "are those of the real tool, apart from checks and the remote journal %s",
+      async (lines) => {
+        const expected = await requestsOf(terraform, lines);
+        expect(await requestsOf(run, lines)).toEqual(expected);
+      },
     );
-  }
 
-  it.each(["", 'update_method = "PUT"'])(
-    "are those of the real tool, apart from checks and the remote journal %s",
-    async (lines) => {
-      const expected = await requestsOf(terraform, lines);
-      expect(await requestsOf(run, lines)).toEqual(expected);
-    },
-  );
-
-  it("leave what the other tool can go on with", async () => {
-    const here = sandbox(inHttp());
-    await mustRun(run, here, ["init"]);
-    await mustRun(run, here, ["apply", "-auto-approve"]);
-    const other = sandbox(inHttp());
-    await mustRun(terraform, other, ["init"]);
-    expect(await mustRun(terraform, other, ["plan"])).toContain("No changes.");
-    await mustRun(terraform, other, ["destroy", "-auto-approve"]);
-    expect(await mustRun(run, here, ["plan"])).toContain("Plan: 1 to add, 0 to change, 0 to destroy.");
-  });
-});
+    it("leave what the other tool can go on with", async () => {
+      const here = sandbox(inHttp());
+      await mustRun(run, here, ["init"]);
+      await mustRun(run, here, ["apply", "-auto-approve"]);
+      const other = sandbox(inHttp());
+      await mustRun(terraform, other, ["init"]);
+      expect(await mustRun(terraform, other, ["plan"])).toContain("No changes.");
+      await mustRun(terraform, other, ["destroy", "-auto-approve"]);
+      expect(await mustRun(run, here, ["plan"])).toContain("Plan: 1 to add, 0 to change, 0 to destroy.");
+    });
+  },
+);
 
 describe("a state that is kept by a server", { timeout: 60_000 }, () => {
   async function applied(): Promise<Sandbox> {

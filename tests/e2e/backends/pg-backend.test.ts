@@ -20,7 +20,7 @@ async function mustRun(here: Sandbox, argv: readonly string[], program?: string)
   return result.stdout;
 }
 
-describe.skipIf(!havePostgres)("states in PostgreSQL, needs its server", { timeout: 180_000 }, () => {
+describe.skipIf(!havePostgres)("states in PostgreSQL (needs PostgreSQL)", { timeout: 180_000 }, () => {
   let server: PostgresServer;
   beforeAll(async () => {
     server = await startPostgres();
@@ -85,7 +85,7 @@ describe.skipIf(!havePostgres)("states in PostgreSQL, needs its server", { timeo
     expect(await backend.deleteWorkspace("w")).toEqual([]);
   });
 
-  it.skipIf(!haveTerraform)("are shared with the real tool", async () => {
+  it.skipIf(!haveTerraform)("are shared with the real tool (needs terraform)", async () => {
     const here = inPg("shared");
     await mustRun(here, ["init"]);
     await mustRun(here, ["apply", "-auto-approve"]);

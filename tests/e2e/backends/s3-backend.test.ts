@@ -21,7 +21,7 @@ async function mustRun(tool: Tool, here: Sandbox, argv: readonly string[], optio
   return result.stdout;
 }
 
-describe.skipIf(!haveMoto)("states in S3, needs moto_server", { timeout: 180_000 }, () => {
+describe.skipIf(!haveMoto)("states in S3 (needs moto_server)", { timeout: 180_000 }, () => {
   let moto: MotoServer;
   beforeAll(async () => {
     moto = await startMoto();
@@ -70,7 +70,7 @@ ${resource}`,
   describe.skipIf(!haveTerraform).each([
     { name: "an object", key: "object/state", lines: "use_lockfile = true" },
     { name: "a table", key: "table/state", lines: 'dynamodb_table = "locks"\n    encrypt = true' },
-  ])("locked by $name", ({ key, lines }) => {
+  ])("locked by $name (needs terraform)", ({ key, lines }) => {
     it("are shared with the real tool", async () => {
       const here = sandbox(inS3(key, `${keys}\n    ${lines}`));
       await mustRun(run, here, ["init"]);

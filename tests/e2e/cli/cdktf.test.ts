@@ -40,7 +40,7 @@ function project(library: string, config = {}) {
 
 const ok = { code: 0 };
 
-describe.skipIf(installed === undefined)("with the packages in LANDFORM_CDKTF", () => {
+describe.skipIf(installed === undefined)("with the real packages (needs LANDFORM_CDKTF)", () => {
   it.each([
     ["cdktf", "cdktf.out", {}],
     ["cdktn", ".build/out", { output: ".build/out" }],

@@ -58,7 +58,7 @@ describe("-json-into", () => {
     expect(await run(line)).toMatchObject({ code: 1, stderr: expect.stringContaining(message) });
   });
 
-  it.skipIf(!existsSync("/dev/full"))("finishes the operation when the disk is full", async () => {
+  it.skipIf(!existsSync("/dev/full"))("finishes the operation when the disk is full (needs /dev/full)", async () => {
     expect(await run("destroy -auto-approve -json-into=/dev/full")).toEqual({
       code: 1,
       stdout: expect.stringContaining("Destroy complete!"),

@@ -135,7 +135,7 @@ describe("a saved plan with module sources that are not in normal form", () => {
   });
 });
 
-describe.skipIf(!haveTerraform)("with the real terraform", () => {
+describe.skipIf(!haveTerraform)("with the real terraform (needs terraform)", () => {
   it.each([
     { title: "every source", config: everySource },
     { title: "an unknown module", config: () => call("m", "absent/b/c") },

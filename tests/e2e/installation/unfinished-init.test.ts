@@ -35,7 +35,7 @@ async function killInit(box: Sandbox, check: () => void) {
   expect((await running).code).toBeNull();
 }
 
-describe.skipIf(process.platform === "win32")("an init that does not finish", () => {
+describe.skipIf(process.platform === "win32")("an init that does not finish (needs Linux or macOS)", () => {
   it("has installed no provider when it is killed, although it was unpacking all of them", async () => {
     let stalls = true;
     const stalling = (original) => (stalls ? { body: original.body.subarray(0, -10), isEndless: true } : original);

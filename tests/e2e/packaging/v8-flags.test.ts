@@ -44,7 +44,7 @@ const isTuned = cachedDataVersionTag() !== before;
 console.log(JSON.stringify({ isTuned, acceptsCaches: withDefaultFlags(cachedDataVersionTag) === before }));`;
 
 describe.each([
-  ["Node 20", process.version.startsWith("v20.") ? process.execPath : ""],
+  ["Node 20 (needs Node 20 to run the tests)", process.version.startsWith("v20.") ? process.execPath : ""],
   ["Node 24 (needs LANDFORM_NEWER_NODE)", process.env.LANDFORM_NEWER_NODE ?? ""],
 ])("on %s", (_, node) => {
   it.skipIf(node === "")("changes the flags while V8 compiles, and restores them for code caches", () => {

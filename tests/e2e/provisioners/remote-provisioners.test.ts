@@ -12,7 +12,7 @@ import { type SshServer, sshd, startSshServer } from "../../kit/servers/ssh.mjs"
 import { cleanEnvironment, haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { withoutExplanations } from "../../support/without-explanations.js";
 
-describe.skipIf(sshd === undefined)("provisioners on a machine behind a real sshd", () => {
+describe.skipIf(sshd === undefined)("provisioners on a machine behind a real sshd (needs sshd)", () => {
   let server: SshServer;
   let closedPort: number;
   beforeAll(async () => {

@@ -12,7 +12,7 @@ import { isOnPath, makeCertificate } from "../../kit/servers/loopback.mjs";
 import { havePostgres, startPostgres } from "../../kit/servers/postgres.mjs";
 import { startRelay } from "../../kit/servers/relay.mjs";
 
-describe.skipIf(!havePostgres || !isOnPath("openssl"))("database connections (need PostgreSQL and OpenSSL)", () => {
+describe.skipIf(!havePostgres || !isOnPath("openssl"))("database connections (needs PostgreSQL and OpenSSL)", () => {
   const [servers, words] = [{}, {}];
   beforeAll(async () => {
     servers.plain = await startPostgres();

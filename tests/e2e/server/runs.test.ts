@@ -260,7 +260,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     await server.apply(workspace, item("allowed"));
   });
 
-  it.skipIf(!isOnPath("conftest"))("checks a plan with conftest, if it is on the PATH", async () => {
+  it.skipIf(!isOnPath("conftest"))("checks a plan with conftest (needs conftest)", async () => {
     // A run has a user of its own, who may not reach the installed program.
     const tools = sharedDirectory().path;
     const [command, rules] = [path.join(tools, "conftest"), path.join(tools, "a.rego")];

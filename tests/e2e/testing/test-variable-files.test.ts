@@ -45,7 +45,7 @@ describe("values for variables in tests", () => {
     expect(messages((await box.run(["test", "-no-color", ...args], { dialect: "tofu" })).stderr)).toEqual(tofu);
   });
 
-  it.skipIf(!haveTerraform).each(cases)("$args is reported as by terraform, if that is installed", async ({ args }) => {
+  it.skipIf(!haveTerraform).each(cases)("$args is reported as by terraform (needs terraform)", async ({ args }) => {
     const box = sandbox(files);
     const ours = await box.run(["test", "-no-color", ...args], { dialect: "terraform" });
     expect(withoutExplanations(ours.stderr)).toBe(

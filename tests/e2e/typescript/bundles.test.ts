@@ -90,7 +90,7 @@ it("gives the same archive in another directory, where a saved plan is applied",
 });
 
 it.skipIf(process.platform === "darwin").each([{}, { "site/caf\u00e9.txt": "twin" }])(
-  "refuses an asset whose path the engine would normalize, beside %j",
+  "refuses an asset whose path the engine would normalize, beside %j (needs a system other than macOS)",
   async (others) => {
     const box = sandbox({ "main.tf.ts": `${head}output("o", assets("site"));`, "site/cafe\u0301.txt": "", ...others });
     expect(await apply(box)).toMatchObject({ code: 1, stderr: expect.stringContaining("NFC") });

@@ -92,7 +92,7 @@ it("writes the project that the guide shows, which type-checks and passes its te
 });
 
 it.skipIf(!haveTerraform)(
-  "manages a service from source, then as a release under terraform (if installed)",
+  "manages a service from source, then as a release under terraform (needs terraform)",
   async () => {
     const box = await scaffolded();
     const server = spawn(process.execPath, ["acme/test/server.mjs", "0"], { cwd: box.directory });

@@ -42,7 +42,7 @@ const thing = 'resource "raw_thing" "a" { name = "a" }\n';
 const using = (value: string) => `resource "raw_old_thing" "b" { value = ${value} }\n`;
 const dependent = "defer raw_old_thing.b: deferred_prereq";
 
-describe.skipIf(fixtures === "")("a Go provider that is allowed to defer", () => {
+describe.skipIf(fixtures === "")("a Go provider that is allowed to defer (needs Go)", () => {
   it.each([
     {
       rule: "plan-deferred",

@@ -106,7 +106,7 @@ export interface PolicyProvisioner {
   readonly type: string;
   readonly when: "create" | "destroy";
   readonly onFailure: "fail" | "continue";
-  /** Its arguments. What depends on a resource, a data source or a module is unknown until it runs. */
+  /** Its arguments. What depends on a resource or a data source is unknown until it runs. */
   readonly config: PolicyValue;
 }
 
@@ -120,7 +120,7 @@ export interface PolicyProvider {
   readonly alias: string | undefined;
   /** Such as `registry.terraform.io/hashicorp/aws`. */
   readonly provider: string;
-  /** Its arguments. What depends on a resource, a data source or a module is unknown until the apply. */
+  /** Its arguments. What depends on a resource or a data source is unknown until the apply. */
   readonly config: PolicyValue;
 }
 

@@ -99,7 +99,7 @@ describe("schemas", () => {
   });
 
   it.skipIf(process.platform === "win32").each([true, false])(
-    "start a broken provider once if trusted is %s",
+    "start a broken provider once if trusted is %s (needs Linux or macOS)",
     async (trusted) => {
       const executable = `.terraform/providers/${address}/1.0.0/${platformOf(process)}/terraform-provider-x_v1.0.0`;
       const { workspace, at, type } = openFolder({

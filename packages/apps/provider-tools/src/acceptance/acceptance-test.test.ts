@@ -43,7 +43,7 @@ function counters(read) {
 const config = (body = "value = 1") => `resource "acme_counter" "a" {\nid = "a"\n${body}\n}\n`;
 
 describe.each([{ program: "" }, { program: "terraform" }])("with the program $program", ({ program }) => {
-  it.skipIf(program !== "" && !haveTerraform)("runs every kind of step (a program must be installed)", async () => {
+  it.skipIf(program !== "" && !haveTerraform)("runs every kind of step (needs terraform)", async () => {
     const { stored, counter, caller, providers } = counters();
     const big = 2n ** 63n - 1n;
     const seen = {};

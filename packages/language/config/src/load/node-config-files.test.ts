@@ -18,7 +18,7 @@ describe("nodeConfigFiles", () => {
     expect(await nodeConfigFiles.read(path.join(own, "c.tf"))).toBeUndefined();
   });
 
-  it.skipIf(process.platform === "win32")("does not wait for a pipe", async () => {
+  it.skipIf(process.platform === "win32")("does not wait for a pipe (needs Linux or macOS)", async () => {
     const pipe = path.join(directory, "pipe.tf");
     execFileSync("mkfifo", [pipe]);
     expect(await nodeConfigFiles.read(pipe)).toBeUndefined();

@@ -56,11 +56,14 @@ describe("createDiskSchemaStore", () => {
     expect(await open("k").load()).toBeUndefined();
   });
 
-  it.runIf(process.platform === "linux")("does not hang where directories cannot be created", async () => {
-    const store = createDiskSchemaStore("/proc/none/cache", "k");
-    await store.save({ schemas: Buffer.from("abc") });
-    expect(await store.isFilled()).toBe(false);
-  });
+  it.runIf(process.platform === "linux")(
+    "does not hang where directories cannot be created (needs Linux)",
+    async () => {
+      const store = createDiskSchemaStore("/proc/none/cache", "k");
+      await store.save({ schemas: Buffer.from("abc") });
+      expect(await store.isFilled()).toBe(false);
+    },
+  );
 
   it("says nothing when it can't write", async () => {
     const file = path.join(root, "file");

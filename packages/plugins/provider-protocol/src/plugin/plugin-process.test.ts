@@ -28,7 +28,7 @@ async function startedBy(file: string, timeoutMs = 20_000): Promise<string> {
 /** An ELF program for the IBM S/390. */
 const otherElf = Buffer.from(`7f454c4602020100${"00".repeat(8)}00020016${"00".repeat(44)}`, "hex");
 
-describe.skipIf(process.platform === "win32")("PluginProcess", () => {
+describe.skipIf(process.platform === "win32")("PluginProcess (needs Linux or macOS)", () => {
   it.each([
     { title: "says where it listens", script: "echo '1|6|unix|/tmp/x|grpc|'; exec sleep 30", want: /^started$/ },
     {

@@ -300,7 +300,7 @@ describe("readers", () => {
   });
 
   it.runIf(hasLinks)(
-    "of a file that roots link to are those roots, which also get the variable files beside it",
+    "of a file that roots link to are those roots, which also get the variable files beside it (needs symbolic links)",
     async () => {
       const { repository, at } = setUp({
         "shared/variables.tf": declares("x"),

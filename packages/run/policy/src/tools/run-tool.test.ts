@@ -51,7 +51,7 @@ it("gives a policy the JSON that the plan has", async () => {
 
 const hasConftest = spawnSync("conftest", ["--version"]).status === 0;
 
-describe.skipIf(!hasConftest)("conftest, if it is on the PATH", () => {
+describe.skipIf(!hasConftest)("conftest (needs conftest)", () => {
   const oneLine = (options) => `import { conftest } from "landform/policy"; export default conftest(${options});`;
   const withRules = (rules, options = "") => {
     write({ "checks/p.ts": oneLine(options), "checks/policy/a.rego": `package main\n${rules}` });
@@ -126,7 +126,7 @@ const withSettings = (tool, args, settings, options = {}) => {
 };
 const slow = { timeout: 240_000 };
 
-describe.skipIf(!isInstalled("trivy"))("Trivy, if it is on the PATH", () => {
+describe.skipIf(!isInstalled("trivy"))("Trivy (needs Trivy)", () => {
   const settings = {
     "checks/trivy.yaml": `quiet: true
 misconfiguration: { scanners: [terraform] }
@@ -149,7 +149,7 @@ scan: { skip-files: ["**/*.json"] }`,
   });
 });
 
-describe.skipIf(!isInstalled("checkov"))("Checkov, if it is on the PATH", () => {
+describe.skipIf(!isInstalled("checkov"))("Checkov (needs Checkov)", () => {
   const settings = {
     "checks/.checkov.yaml": "skip-download: true\nskip-path: [plan]",
     "checks/rules/a.yaml": `metadata: { id: CKV2_OWN_1, name: Give an input, category: GENERAL_SECURITY }
@@ -170,7 +170,7 @@ definition: { cond_type: attribute, resource_types: [terraform_data], attribute:
   });
 });
 
-describe.skipIf(process.platform === "win32")("a script in place of the tool", () => {
+describe.skipIf(process.platform === "win32")("a script in place of the tool (needs Linux or macOS)", () => {
   /** It notes the file of the plan and its content in `seen`. */
   function script(output, exitCode, more = "", log = "T\tDEBUG\tRead block(s) and ignore(s)\tblocks=5") {
     write({

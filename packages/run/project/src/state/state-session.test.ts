@@ -356,7 +356,7 @@ describe("the journal of an unsaved apply", () => {
     expect(await addresses()).toEqual(["terraform_data.c"]);
   });
 
-  it.runIf(process.platform === "linux")("is left alone until its run has ended", async () => {
+  it.runIf(process.platform === "linux")("is left alone until its run has ended (needs Linux)", async () => {
     const running = await unsavedApply(resource("a"));
     const { session } = await open();
     expect(session.manager.state.resources.size).toBe(0);

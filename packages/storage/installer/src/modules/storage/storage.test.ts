@@ -91,7 +91,7 @@ describe("credentials for AWS", () => {
   });
 });
 
-describe.skipIf(!haveMoto)("S3 (moto)", () => {
+describe.skipIf(!haveMoto)("S3 (needs moto_server)", () => {
   it("gives archives and directories", { timeout: 90_000 }, async () => {
     const directory = scratch();
     writeFileSync(path.join(directory, "main.tf"), "# main\n");

@@ -36,7 +36,7 @@ async function pack(more: Partial<ReleaseRequest> = {}) {
   return { files, diagnostics, directory, at };
 }
 
-describe.skipIf(process.platform === "win32")("packRelease", () => {
+describe.skipIf(process.platform === "win32")("packRelease (needs Linux or macOS)", () => {
   it("writes archives, a manifest and their checksums, the same each time", async () => {
     const { files, at } = await pack();
     const summed = ["linux_arm64.zip", "manifest.json"].map(at);
