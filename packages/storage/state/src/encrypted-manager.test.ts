@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { StateEncryption } from "./state-encryption.js";
 import { StateManager } from "./state-manager.js";
 import type { StateStore } from "./state-store.js";
-import { terraformDialect } from "./testing.js";
+import { stateFileOf, terraformDialect } from "./testing.js";
 
 const stored = `{"version":4,"terraform_version":"1.0.0","serial":5,"lineage":"L","outputs":{}}`;
 
@@ -53,6 +53,29 @@ describe("StateManager with encryption", () => {
     const store = storeOf(stored, true);
     expect((await readAndPersist(store)).serial).toBe(5);
     expect(store.content).toMatch(/^indented:/);
+  });
+
+  it("encrypts the backup of a state that was in the clear", async () => {
+    const backups: string[] = [];
+    const writeBackup = async (bytes: Uint8Array) => {
+      backups.push(bytes.toString());
+      return [];
+    };
+    const store = { ...storeOf(stored.replace("1.0.0", terraformDialect.version), true), writeBackup };
+    const manager = new StateManager(store, terraformDialect, undefined, marking);
+    await manager.refresh();
+    manager.setState(stateFileOf(stored.replace("{}", '{"a":{"value":1,"type":"number"}}')).state);
+    await manager.persist();
+    expect(backups).toEqual([expect.stringMatching(/^indented:/)]);
+  });
+
+  it("writes nothing if it cannot encrypt", async () => {
+    const store = storeOf(stored, true);
+    const encrypt = async () => ({ kind: "encryptionProblem", message: "no key" });
+    const manager = new StateManager(store, terraformDialect, undefined, { ...marking, encrypt });
+    await manager.refresh();
+    expect(await manager.persist()).toMatchObject([{ severity: "error", summary: "no key" }]);
+    expect(store.writes).toBe(0);
   });
 
   it("says why it can't read, and has no state then", async () => {

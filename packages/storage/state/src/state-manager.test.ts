@@ -97,6 +97,17 @@ describe("StateManager", () => {
     expect(store.log).toEqual(["backup 5 1.11.4 old", "write 6 1.11.4 new"]);
   });
 
+  it("does not replace a snapshot whose backup has failed", async () => {
+    const store = new MemoryStore(stored);
+    const failure = { severity: "error", summary: "disk full", detail: "" };
+    store.writeBackup = async () => [failure];
+    const manager = new StateManager(store, terraformDialect);
+    await manager.refresh();
+    manager.setState(stateWith("new"));
+    expect(await manager.persist()).toEqual([failure]);
+    expect(store.log).toEqual([]);
+  });
+
   it("takes over a snapshot with its place in history, which goes on when it differs", async () => {
     const store = new MemoryStore();
     const manager = new StateManager(store, terraformDialect);

@@ -1,5 +1,6 @@
 import {
   chmodSync,
+  linkSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -46,6 +47,36 @@ describe("replaceFile", () => {
     await replaceFile(path.join(directory, "a"), "new");
     expect(readdirSync(directory)).toEqual(["a", "b", "c"]);
     expect(readFileSync(path.join(directory, "c"), "utf8")).toBe("new");
+  });
+
+  it.each([
+    { what: "a new file", prepare: () => {} },
+    { what: "a file that others could read", prepare: (file) => writeFileSync(file, "old") },
+    {
+      what: "a file with a hard link",
+      prepare(file) {
+        writeFileSync(file, "old");
+        linkSync(file, `${file}.link`);
+      },
+    },
+  ])("lets only the owner read a secret in $what", async ({ prepare }) => {
+    const directory = folder();
+    prepare(path.join(directory, "a"));
+    await replaceFile(path.join(directory, "a"), "secret", { mode: 0o600 });
+    for (const file of readdirSync(directory).map((name) => path.join(directory, name)))
+      expect([readFileSync(file, "utf8"), statSync(file).mode & 0o777]).toEqual(["secret", 0o600]);
+  });
+
+  it("keeps the old content, and nothing else, if the write fails halfway", async () => {
+    const directory = folder();
+    const file = path.join(directory, "a");
+    writeFileSync(file, "old");
+    function* failing() {
+      yield "half";
+      throw new Error("disk full");
+    }
+    await expect(replaceFile(file, failing())).rejects.toThrow("disk full");
+    expect([readdirSync(directory), readFileSync(file, "utf8")]).toEqual([["a"], "old"]);
   });
 
   it("makes no directories", async () => {

@@ -1,0 +1,44 @@
+import { silentLog } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
+import { expect, it } from "vitest";
+import { absent, done, failed } from "./storage.js";
+import { StorageBackend } from "./storage-backend.js";
+
+/** A backend without states, and the changes that it makes. */
+function setUp({ readOnly = false, deletion = done(undefined) } = {}) {
+  const changes = [];
+  const change = (name, result) => async () => {
+    changes.push(name);
+    return result;
+  };
+  const place = {
+    state: {
+      read: async () => done({ version: absent }),
+      write: change("write", done("1")),
+      delete: change("state", deletion),
+    },
+    locking: {},
+    sideObjects: { list: async () => done(["journal"]), delete: change("journal", done(undefined)) },
+  };
+  const storage = { workspaces: async () => done([]), workspace: () => place };
+  return { changes, backend: new StorageBackend(storage, { dialect: dialects.terraform, log: silentLog, readOnly }) };
+}
+
+it.each([
+  { readOnly: false, want: ["write"] },
+  { readOnly: true, want: [] },
+])("creates no workspace for a reader (readOnly: $readOnly)", async ({ readOnly, want }) => {
+  const { backend, changes } = setUp({ readOnly });
+  await backend.open("new");
+  expect(changes).toEqual(want);
+});
+
+it.each([
+  { workspace: "w", deletion: done(undefined), want: ["state", "journal"] },
+  { workspace: "w", deletion: failed("refused"), want: ["state"] },
+  { workspace: "default", deletion: done(undefined), want: [] },
+])("deletes a journal only after its state, and never the default: $workspace, $deletion.kind", async (row) => {
+  const { backend, changes } = setUp(row);
+  await backend.deleteWorkspace(row.workspace);
+  expect(changes).toEqual(row.want);
+});
