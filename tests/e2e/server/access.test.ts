@@ -8,11 +8,11 @@ import { apiRoutes, protocolRoutes, signedRoutes } from "../../../packages/apps/
 import { workerRoutes } from "../../../packages/apps/server/src/api/worker-routes.js";
 import { Keyring } from "../../../packages/apps/server/src/security/keyring.js";
 import { issueTicket } from "../../../packages/apps/server/src/security/tickets.js";
+import { rows } from "../../../packages/apps/server/src/testdata/access-table.js";
 import { sentenceFor } from "../../../packages/apps/server/src/web/audit/describe-event.js";
 import { pages } from "../../../packages/apps/server/src/web/index.js";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { rows } from "./access-table.js";
 
 const roles = ["state", "read", "plan", "apply", "admin"];
 const main = 'resource "terraform_data" "a" {}\noutput "x" { value = 1 }';

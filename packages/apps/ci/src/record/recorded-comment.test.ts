@@ -41,6 +41,25 @@ describe("readReview", () => {
       roots: ["a"],
     },
     { when: "it lacks the key", later: { LANDFORM_REVIEW_KEY: key }, problem: "another key" },
+    {
+      when: "a bot's job lacked the key",
+      later: { LANDFORM_REVIEW_KEY: key },
+      read: { author: "a[bot]" },
+      roots: ["a"],
+    },
+    {
+      when: "another account signed it with the key",
+      env: { LANDFORM_REVIEW_KEY: key },
+      account: "other",
+      roots: ["a"],
+    },
+    {
+      when: "another account signed it with another key",
+      env: { LANDFORM_REVIEW_KEY: key.toUpperCase() },
+      later: { LANDFORM_REVIEW_KEY: key },
+      account: "other",
+      problem: "no plan from this account",
+    },
   ])("counts $roots if $when", async (row) => {
     const { forge, state, editComment } = memoryForge({ tip: () => "", parents: () => [] });
     const jobWith = (more: object, scope = "team/infra landform") => {
