@@ -58,7 +58,15 @@ export function createExplainer(input: ExplainInput): Explainer {
     resource(change) {
       const place = placeOf(change, config);
       const schema = place && resourceSchema(schemas, place.block.provider, place.block)?.block;
-      const explaining: Explaining = { config, change, rules, schema, ...origins, ...(place && { place }) };
+      const explaining: Explaining = {
+        config,
+        change,
+        rules,
+        schema,
+        compared: undefined,
+        ...origins,
+        ...(place && { place }),
+      };
       return {
         change,
         causes: [

@@ -44,20 +44,13 @@ export function contextAt(place: ExpressionContext, { values }: OriginInput): Us
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
 export function traceExpression(part: Part, place: ExpressionContext, input: OriginInput): Written {
   const data = createDataTrace();
-  const written = follow(part, place, {
-    seen: new Set(),
-    depth: 0,
-    isUncertain: false,
-    isReference: false,
-    data,
-    ...input,
-  });
+  const written = follow(part, place, newTrace(input, data));
   return data.uses.size === 0 ? written : { ...written, origins: withDataPlaces(written.origins, data, input) };
 }
 
 export function traceUses(uses: readonly Use[], place: ExpressionContext, input: OriginInput): readonly Origin[] {
   const data = createDataTrace();
-  return withDataPlaces(originsOfAll(uses, place, { seen: new Set(), depth: 0, data, ...input }), data, input);
+  return withDataPlaces(originsOfAll(uses, place, newTrace(input, data)), data, input);
 }
 
 /** As `traceExpression`, for whole references. Calls that share `seen` do not repeat each other's origins. */
@@ -66,7 +59,7 @@ export function findOrigins(
   input: OriginInput,
   seen: Set<string> = new Set(),
 ): readonly Origin[] {
-  return followAll(references, { seen, depth: 0, ...input });
+  return followAll(references, newTrace(input, undefined, seen));
 }
 
 /** The full name of a part of `subject`, such as `module.a.local.sizes.small`. */
@@ -84,13 +77,28 @@ interface Trace extends OriginInput, Precedence {
   readonly seen: Set<string>;
   readonly depth: number;
   /** Without it, data files are left out. */
-  readonly data?: DataTrace;
+  readonly data: DataTrace | undefined;
   /** The trace has come here through a use that only chooses among values. */
   readonly isChoice?: boolean | undefined;
   /** The trace could not be narrowed on its way here. */
   readonly isUncertain?: boolean;
   /** The expression being followed is nothing but a reference. */
   readonly isReference?: boolean;
+}
+
+/** It has every member from the start, because V8 is slow to copy an object and add one. */
+function newTrace(input: OriginInput, data: DataTrace | undefined, seen = new Set<string>()): Trace {
+  return {
+    seen,
+    depth: 0,
+    data,
+    isChoice: undefined,
+    isFallback: undefined,
+    isOverride: undefined,
+    isUncertain: false,
+    isReference: false,
+    ...input,
+  };
 }
 
 /** A longer chain of references is cut off: it would be unreadable, and could overflow the stack. */
@@ -127,9 +135,9 @@ function originsOf(use: Use, place: ExpressionContext, trace: Trace): readonly O
   const isChoice = trace.isChoice !== false && (use.isChoice ?? trace.isChoice);
   const isFallback = (trace.isFallback || use.isFallback) && replacesValue(trace.compared);
   const isOverride = trace.isOverride || use.isOverride;
-  const roles = { isChoice, isFallback, isOverride };
-  if ("read" in use) return fileOrigins({ ...use, ...roles, ...(isUncertain && { doubt: "subject" }) }, trace);
-  const found = subjectOrigins(use, place, { ...trace, ...roles, isUncertain });
+  if ("read" in use)
+    return fileOrigins({ ...use, isChoice, isFallback, isOverride, ...(isUncertain && { doubt: "subject" }) }, trace);
+  const found = subjectOrigins(use, place, { ...trace, isChoice, isFallback, isOverride, isUncertain });
   const origins = isFallback ? found.map((origin) => ({ isFallback, ...origin })) : found;
   if (isOverride) for (const { name } of origins) trace.data?.overrides.add(name);
   if (isChoice) for (const { name } of origins) trace.data?.choices.add(name);

@@ -1,4 +1,4 @@
-import { type ChangeDocument, formatJson } from "@landform/json-output";
+import { type ChangeDocument, isJsonArray, isJsonObject, type Json } from "@landform/json-output";
 import { createLineScanner, isNamedSecret } from "@landform/lint/secrets";
 import type { CauseStep } from "./cause-step.js";
 
@@ -6,7 +6,13 @@ const base64 = /[A-Za-z\d+/]{16}/;
 
 /** The source line of an encoded value can spell out a secret that the full plan does not. Such a line is not quoted. */
 export function screenCauses(causes: readonly CauseStep[], { after }: ChangeDocument): readonly CauseStep[] {
-  return base64.test(formatJson(after ?? null)) ? causes.map(screenStep) : causes;
+  return mayHoldBase64(after ?? null) ? causes.map(screenStep) : causes;
+}
+
+function mayHoldBase64(value: Json): boolean {
+  if (typeof value === "string") return base64.test(value);
+  if (isJsonArray(value)) return value.some(mayHoldBase64);
+  return isJsonObject(value) && [...Object.keys(value), ...Object.values(value)].some(mayHoldBase64);
 }
 
 function screenStep(step: CauseStep): CauseStep {

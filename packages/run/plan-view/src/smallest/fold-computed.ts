@@ -18,7 +18,7 @@ export function foldComputed(block: DiffNode, schema: BlockSchema | undefined): 
     const isDerived = attribute.optional !== true || (original !== undefined && part.kind === "unknown");
     if (isDerived && onlyBecomesUnknown(part) && isBulky(part))
       return { kind: "unknown", action, forcesReplacement, isComputed: true };
-    return original && partsOf(part).size > 0 ? foldCopy(part, ...original) : { ...part, isComputed: true };
+    return original && partsOf(part).size > 0 ? foldCopy(part, ...original) : { isComputed: true, ...part };
   });
 }
 

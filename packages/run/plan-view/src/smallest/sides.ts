@@ -29,24 +29,32 @@ export function sideOf(node: DiffNode, action: "delete" | "create"): DiffNode | 
 }
 
 /** The parts of a container by name or index. The nested blocks of one type are one part: a list, a set or a map. */
-export const partsOf = memoize((node: DiffNode): ReadonlyMap<string, DiffNode> => {
+export function partsOf(node: DiffNode): ReadonlyMap<string, DiffNode> {
   switch (node.kind) {
     case "list":
     case "set":
-      return new Map(node.elements.map((element, index) => [String(index), element]));
+      return byIndex(node.elements);
     case "map":
       return node.elements;
     case "object":
       return node.attributes;
     case "block":
-      return new Map([
-        ...node.attributes,
-        ...Array.from(node.blocks, ([type, blocks]) => [type, asCollection(blocks)] as const),
-      ]);
+      return node.blocks.size === 0 ? node.attributes : withNestedBlocks(node);
     default:
-      return new Map();
+      return noParts;
   }
-});
+}
+
+const noParts: ReadonlyMap<string, DiffNode> = new Map();
+
+const byIndex = memoize(
+  (elements: readonly DiffNode[]) => new Map(elements.map((element, index) => [String(index), element])),
+);
+
+const withNestedBlocks = memoize(
+  ({ attributes, blocks }: Extract<DiffNode, { readonly kind: "block" }>) =>
+    new Map([...attributes, ...Array.from(blocks, ([type, each]) => [type, asCollection(each)] as const)]),
+);
 
 /** The inverse of `partsOf`. */
 export function withParts(node: DiffNode, parts: ReadonlyMap<string, DiffNode>): DiffNode {
@@ -59,6 +67,7 @@ export function withParts(node: DiffNode, parts: ReadonlyMap<string, DiffNode>):
     case "object":
       return { ...node, attributes: parts };
     case "block": {
+      if (node.blocks.size === 0) return { ...node, attributes: parts };
       const blocks = [...parts].filter(([name]) => node.blocks.has(name));
       return {
         ...node,
@@ -72,7 +81,9 @@ export function withParts(node: DiffNode, parts: ReadonlyMap<string, DiffNode>):
 }
 
 export function mapParts(node: DiffNode, change: (part: DiffNode, key: string) => DiffNode): DiffNode {
-  return withParts(node, new Map(Array.from(partsOf(node), ([key, part]) => [key, change(part, key)])));
+  const parts = new Map<string, DiffNode>();
+  for (const [key, part] of partsOf(node)) parts.set(key, change(part, key));
+  return withParts(node, parts);
 }
 
 export function changedParts(node: DiffNode): readonly (readonly [key: string, part: DiffNode])[] {

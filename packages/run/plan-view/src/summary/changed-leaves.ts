@@ -37,7 +37,7 @@ export function phraseOf({ name, change }: ChangedLeaf): string {
 
 function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
   if (node.action === "no-op") return [];
-  const leaf = (change: string, rank = rankOf(node)): readonly ChangedLeaf[] => [{ ...place, change, rank }];
+  const leaf = (change: string, rank = rankOf(node)): readonly ChangedLeaf[] => [{ change, rank, ...place }];
   const whole = () => (node.action === "update" || node.copyOf !== undefined ? [] : [wholeLeaf(node, place)]);
   switch (node.kind) {
     case "primitive":
@@ -67,7 +67,7 @@ function leavesIn(node: DiffNode, place: LeafPath): readonly ChangedLeaf[] {
 }
 
 function wholeLeaf(side: DiffNode, place: LeafPath): ChangedLeaf {
-  return { ...place, change: `${side.action === "create" ? "+" : "-"} ${brief(side)}`, rank: rankOf(side) };
+  return { change: `${side.action === "create" ? "+" : "-"} ${brief(side)}`, rank: rankOf(side), ...place };
 }
 
 function rankOf(node: DiffNode): number {

@@ -82,8 +82,9 @@ function leavesOf({ attribute }: CauseStep, item: ReviewItem): readonly ChangedL
   if (attribute === undefined) return [];
   const wanted = pathKey(attribute);
   const found = keyedLeaves(item).filter(({ key }) => key.startsWith(wanted) || wanted.startsWith(key));
+  if (found.length > 0) return found.map(({ leaf }) => leaf);
   const isCopy = partsOf(item.shortDiff()).get(attributeOf(attribute))?.copyOf !== undefined;
-  if (found.length > 0 || isCopy) return found.map(({ leaf }) => leaf);
+  if (isCopy) return [];
   return [{ path: attribute, name: attribute, change: "", rank: importance.unknown }];
 }
 

@@ -31,7 +31,7 @@ export function createDataTrace(): DataTrace {
 export interface DataInput {
   readonly trees: TreeCache;
   readonly budget: WorkBudget;
-  readonly compared?: Compared;
+  readonly compared?: Compared | undefined;
   /** Set if the trace is about why this instance comes or goes. */
   readonly instance?: () => KeyedInstance | undefined;
 }
