@@ -156,9 +156,15 @@ function decodeDynamic(reader: MsgpackReader, code: number): Value | MsgpackErro
   if (length !== 2) return msgpackError("a dynamic value is a pair of type and value");
   const typeJson = reader.string();
   if (typeJson === undefined) return msgpackError("unexpected EOF");
-  const tree = parseJsonTree(typeJson);
-  if (tree.kind === "jsonSyntaxError") return msgpackError(tree.message);
-  const type = typeFromJson(plainJson(tree));
-  if (isTypeJsonError(type)) return msgpackError(type.message);
-  return decode(reader, withoutOptionalAttributes(type));
+  if (typeJson !== lastDynamic?.json) {
+    const tree = parseJsonTree(typeJson);
+    if (tree.kind === "jsonSyntaxError") return msgpackError(tree.message);
+    const type = typeFromJson(plainJson(tree));
+    if (isTypeJsonError(type)) return msgpackError(type.message);
+    lastDynamic = { json: typeJson, type: withoutOptionalAttributes(type) };
+  }
+  return decode(reader, lastDynamic.type);
 }
+
+/** The type of the last dynamic value. In the instances of one block, the next mostly has it too. */
+let lastDynamic: { readonly json: string; readonly type: Type } | undefined;

@@ -42,9 +42,14 @@ export function contextAt(place: ExpressionContext, { values }: OriginInput): Us
 }
 
 /** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
-export function traceExpression(part: Part, place: ExpressionContext, input: OriginInput): Written {
+export function traceExpression(
+  part: Part,
+  place: ExpressionContext,
+  input: OriginInput,
+  context = contextAt(place, input),
+): Written {
   const data = createDataTrace();
-  const written = follow(part, place, newTrace(input, data));
+  const written = follow(part, place, newTrace(input, data), context);
   return data.uses.size === 0 ? written : { ...written, origins: withDataPlaces(written.origins, data, input) };
 }
 
@@ -108,8 +113,8 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
   return references.flatMap(({ place, reference }) => originsOf(useOf(reference), place, trace));
 }
 
-function follow(part: Part, place: ExpressionContext, trace: Trace): Written {
-  const uses = usesIn(part.expression, part.selector, contextAt(place, trace));
+function follow(part: Part, place: ExpressionContext, trace: Trace, context = contextAt(place, trace)): Written {
+  const uses = usesIn(part.expression, part.selector, context);
   const referenced = originsOfAll(uses, place, { ...trace, isReference: part.expression.kind === "traversal" });
   const origins = withProgramOrigins(part.expression.range, referenced, trace.compared, (known) =>
     originsOfAll(known, place, trace),

@@ -81,7 +81,10 @@ function traceInBody(
   if (found === undefined) return undefined;
   const context = contextAt(place, explaining);
   if (found.part !== undefined)
-    return { written: traceExpression(found.part, place, explaining), isNull: isNull({ context, ...found.part }) };
+    return {
+      written: traceExpression(found.part, place, explaining, context),
+      isNull: isNull({ context, ...found.part }),
+    };
   const nested = usesInBlocks(body, names(), context, "some");
   const before = explaining.compared?.before;
   const range = (found.blocks && before && firstNewBlock(found.blocks, before, context)?.headerRange) ?? found.range;

@@ -12,7 +12,7 @@ export function screenCauses(causes: readonly CauseStep[], { after }: ChangeDocu
 function mayHoldBase64(value: Json): boolean {
   if (typeof value === "string") return base64.test(value);
   if (isJsonArray(value)) return value.some(mayHoldBase64);
-  return isJsonObject(value) && [...Object.keys(value), ...Object.values(value)].some(mayHoldBase64);
+  return isJsonObject(value) && (Object.keys(value).some(mayHoldBase64) || Object.values(value).some(mayHoldBase64));
 }
 
 function screenStep(step: CauseStep): CauseStep {

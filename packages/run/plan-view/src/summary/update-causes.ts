@@ -39,7 +39,11 @@ export function outsideCauses(items: readonly ReviewItem[]): readonly OutsideCau
  */
 export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: CauseStep) => boolean): readonly string[] {
   const perItem = items.flatMap((item) => {
-    const leaves = new Set(item.causes().flatMap((cause) => (isWanted(cause) ? leavesOf(cause, item) : [])));
+    const causes = item.causes();
+    const wanted = causes.every(isWanted)
+      ? writtenLeaves(item)
+      : causes.filter(isWanted).flatMap((cause) => leavesOf(cause, item));
+    const leaves = new Set(wanted);
     return [...groupBy([...leaves], ({ name }) => name).values()];
   });
   const merged = [...groupBy(perItem, ([leaf]) => leaf?.name).values()].flatMap((owners) => {
