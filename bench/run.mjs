@@ -127,6 +127,10 @@ async function prepared(tool, { files, before, command }, state, base) {
 
 /** A run of a tenth of a second varies too much for a few of them to tell. */
 const leastMsPerTool = 3000;
+/** A workload that seems slower than the release runs this often, because a few runs can differ by a quarter by chance. */
+const runsOfSuspect = 15;
+
+const isSlower = ({ landform: own, release }) => release !== undefined && ratioOf(own, release) > 1.1;
 
 async function runWorkload(workload) {
   const base = await mkdtemp(path.join(scratch, "workload-"));
@@ -137,7 +141,10 @@ async function runWorkload(workload) {
     const state = workload.applied && (await stateOf(workload.applied, base));
     for (const tool of able) directories.set(tool.name, await prepared(tool, workload, state, base));
     const end = performance.now() + leastMsPerTool * able.length;
-    for (let round = 0; round < Number(options.runs) || performance.now() < end; round++) {
+    const summaries = () => Object.fromEntries([...results].map(([tool, runs]) => [tool, summary(runs)]));
+    const needsMore = (done) =>
+      done < Number(options.runs) || performance.now() < end || (done < runsOfSuspect && isSlower(summaries()));
+    for (let round = 0; needsMore(round); round++) {
       for (const tool of able) {
         const directory = directories.get(tool.name);
         if (["apply", "destroy"].includes(workload.command[0])) {
@@ -147,7 +154,7 @@ async function runWorkload(workload) {
         results.get(tool.name).push(await measure(tool, workload.command, directory));
       }
     }
-    return Object.fromEntries([...results].map(([tool, runs]) => [tool, summary(runs)]));
+    return summaries();
   } finally {
     await rm(base, { recursive: true, force: true });
   }
@@ -203,7 +210,7 @@ for (const name of names) {
     report.results[name] = result;
     const cells = tools.map((tool) => timeCell(result[tool.name]));
     const ratios = pairs.map(([own, other]) => ratioCell(result[own], result[other]));
-    if (result.release !== undefined && ratioOf(result.landform, result.release) > 1.1) slower.push(name);
+    if (isSlower(result)) slower.push(name);
     console.log(`| ${[name, ...cells, ...ratios].join(" | ")} |`);
   } catch (error) {
     console.log(`| ${name} | ${error.message.split("\n")[0]} |`);
