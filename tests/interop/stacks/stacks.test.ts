@@ -30,7 +30,7 @@ describe.skipIf(fixtures === "" || !haveSameTerraform())(`random stacks like the
   afterAll(() => removeDirectory(playground));
 
   const others = otherReferences();
-  if (others.length === 0) it.skip("stacks with other releases (LANDFORM_OTHER_TERRAFORMS lists none)", () => {});
+  if (others.length === 0) it.skip("stacks with other releases (needs LANDFORM_OTHER_TERRAFORMS)", () => {});
   for (const reference of others) {
     for (let seed = firstSeed; seed < firstSeed + otherCount; seed++) {
       it.concurrent(`stack ${seed} with Terraform ${reference.version}`, async () => {

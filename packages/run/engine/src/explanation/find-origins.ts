@@ -2,7 +2,6 @@ import {
   childModuleInstance,
   formatModuleInstance,
   formatReferenceable,
-  type InstanceKey,
   type ModuleInstance,
   type Referenceable,
   type Resource,
@@ -14,13 +13,14 @@ import { type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
 import type { Action, Origin, Plan, Written } from "@landform/plan";
 import { type Part, partAt } from "../evaluate/part-at.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selectorId } from "../evaluate/selector.js";
+import { anyKey, existence, formatSelector, matches, type Selector, selectorId } from "../evaluate/selector.js";
 import { sourceOfPart } from "../evaluate/variable-sources.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { ExpressionContext, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { createDataTrace, type DataInput, type DataTrace, withDataPlaces } from "./data-files/data-origins.js";
 import { outcomeOf } from "./evaluations.js";
 import { type UseContext, usesIn } from "./find-uses.js";
+import { isRepeated, splitKey, withKey } from "./instance-keys.js";
 import { addsNothing, hasNewValue, lacksRemovedEntry, replacesValue, selected, showsAsNew } from "./origin-roles.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import { withProgramOrigins } from "./program-origins.js";
@@ -390,28 +390,6 @@ function newConstant(name: string, all: readonly NestedArgument[], { compared }:
       from: [],
     },
   ];
-}
-
-interface Repeatable {
-  readonly count?: Expression;
-  readonly forEach?: Expression;
-}
-
-function isRepeated({ count, forEach }: Repeatable): boolean {
-  return count !== undefined || forEach !== undefined;
-}
-
-/** Separate the instance key from the steps into the instance. A splat also indexes a block that is not repeated. */
-function splitKey(block: Repeatable, selector: Selector): { readonly key: InstanceKey; readonly inner: Selector } {
-  const [first, ...inner] = selector;
-  if (!isRepeated(block)) return { key: undefined, inner: typeof first === "string" ? selector : inner };
-  const key = keyOf(first);
-  if (key === undefined) return { key, inner };
-  return { key: block.count === undefined ? String(key) : Number(key), inner };
-}
-
-function withKey(key: InstanceKey, selector: Selector): Selector {
-  return key === undefined ? selector : [key, ...selector];
 }
 
 function hiddenIfSecret(
