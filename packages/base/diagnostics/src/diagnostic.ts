@@ -132,6 +132,10 @@ export type DiagnosticExtra =
   | { readonly kind: "missingSchema"; readonly reason: string }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
+  /** The apply left these objects unchanged, but they vanished or were emptied when it replaced what they refer to. */
+  | { readonly kind: "lost-objects"; readonly addresses: readonly string[] }
+  /** The provider accepted an update of these objects, but a read afterwards did not find the new values. */
+  | { readonly kind: "ineffective-update"; readonly addresses: readonly string[] }
   /** Another run holds the state lock. `id` is what releases it by force. */
   | { readonly kind: "lockHeld"; readonly id: string; readonly who: string }
   /** A write was refused because the stored state is newer than the one that the run read. */
