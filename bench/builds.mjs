@@ -7,8 +7,8 @@ import { cacheDirectory } from "../scripts/cache-directory.mjs";
 import { executableNode } from "../scripts/executable-node.mjs";
 import { runNpm } from "../scripts/run-npm.mjs";
 
-/** Version 0.6.0, for a clone that has no tag of a release. */
-const untaggedRelease = "f170a947";
+/** Version 0.7.0, for a clone that has no tag of a release. */
+const untaggedRelease = "d9fbe359";
 
 /** The newest release before the checked-out commit. It is built once, and kept in the cache directory. */
 export function buildLastRelease(root) {
