@@ -52,9 +52,10 @@ function checkFolderImport(own, file, { imported, typeOnly }) {
     problems.push(`${where}: may not import ${to}, by the order in scripts/folder-layers.mjs`);
 }
 
-/** The entry of `order` that a file belongs to: its folder, its own name, or "*". */
+/** The entry of `order` that a file belongs to: its subfolder, its folder, its own name, or "*". */
 function partOf(file, order) {
   const [first, ...rest] = file.split("/");
+  if (order.flat().includes(`${first}/${rest[0]}`)) return `${first}/${rest[0]}`;
   return rest.length > 0 || order.flat().includes(first) ? first : "*";
 }
 

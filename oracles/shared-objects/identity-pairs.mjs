@@ -1,8 +1,8 @@
 // Builds pairs of objects from a schema, and the plans that delete one of each. It uses the packages' sources.
 import { impliedValueFromJson } from "@landform/cty";
 import { emptyState } from "@landform/state";
-import { requiredArgumentsByType } from "../../packages/run/engine/src/shared-objects/provider-facts.ts";
-import { sharedObjectProblems } from "../../packages/run/engine/src/shared-objects/report-collisions.ts";
+import { requiredArgumentsByType } from "../../packages/run/engine/src/additions/shared-objects/provider-facts.ts";
+import { sharedObjectProblems } from "../../packages/run/engine/src/additions/shared-objects/report-collisions.ts";
 import { loadFiles, terraform } from "../../packages/run/engine/src/testing/engine-fixture.ts";
 
 /** Each type with the parts of its identity, its ID attributes, and the kind of each required argument. */

@@ -1,4 +1,7 @@
 export type { ApplyJournal, ObjectChange, ProviderOperation } from "@landform/state";
+export { compareObjects } from "./additions/shared-objects/compare-objects.js";
+export { proofOfData } from "./additions/shared-objects/proof.js";
+export { sharedObjectProblems } from "./additions/shared-objects/report-collisions.js";
 export type { ApplyGuard, GuardedStep } from "./apply-guard.js";
 export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
@@ -48,9 +51,6 @@ export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";
 export { identityFromArguments } from "./resource/identity-from-arguments.js";
-export { compareObjects } from "./shared-objects/compare-objects.js";
-export { proofOfData } from "./shared-objects/proof.js";
-export { sharedObjectProblems } from "./shared-objects/report-collisions.js";
 export { type TestRequest, test } from "./test-runs/test.js";
 export type {
   CleanupResult,

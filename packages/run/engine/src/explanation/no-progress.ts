@@ -3,9 +3,9 @@ import type { ModuleNode } from "@landform/config";
 import { abridge, type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { referencesIn } from "@landform/lang";
 import type { DeferredChange, Plan } from "@landform/plan";
+import { type UnknownArguments, unknownArguments } from "../additions/rounds/unknown-arguments.js";
 import { inModule, nearestModule } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import { type UnknownArguments, unknownArguments } from "../walk/plan/rounds/unknown-arguments.js";
 import { type PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 
 const summary = "Deferred changes make no progress";

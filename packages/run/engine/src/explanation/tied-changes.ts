@@ -1,11 +1,11 @@
 import { formatAbsResourceInstance, formatProvider } from "@landform/addrs";
 import { addToGroup, DiagnosticList } from "@landform/diagnostics";
 import { isReplace } from "@landform/plan";
+import { ChangedBlocks } from "../additions/common/changed-blocks.js";
 import { modulesIn } from "../config-tree.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { isConfigVertex, type ResourceVertex } from "../graph/vertex.js";
 import { Schemas } from "../providers/schemas.js";
-import { ChangedBlocks } from "../walk/conditional/changed-blocks.js";
 import type { ExplainInput } from "./values-of-plan.js";
 
 /** The addresses of the changes that would have another result if a new plan took over in the middle of the apply. */

@@ -2,9 +2,7 @@ import type { Graph } from "@landform/dag";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import type { GraphRecipe } from "./build-graph.js";
 import { connectChecks } from "./ordering/connect-checks.js";
-import { connectConditional } from "./ordering/connect-conditional.js";
 import { connectDestroys } from "./ordering/connect-destroys.js";
-import { connectHeirs } from "./ordering/connect-heirs.js";
 import { connectInstanceActions } from "./ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "./ordering/connect-own-instances.js";
 import { connectProgramChecks } from "./ordering/connect-program-checks.js";
@@ -18,8 +16,14 @@ import { dropIdleProviders } from "./transforms/drop-idle-providers.js";
 import { keepForDestroyChanges } from "./transforms/keep-for-destroy-changes.js";
 import { type ConfigVertex, formatVertex, type Vertex } from "./vertex.js";
 
+/** Further steps, which run when all other edges between changes are there. */
+export type OrderingSteps = GraphRecipe<Vertex, ApplyGraphInput>["steps"];
+
 /** The graph for carrying out a plan: that of the configuration, with a vertex for each thing to do. */
-export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, ApplyGraphInput> {
+export function applyGraph(
+  config: Graph<ConfigVertex>,
+  further: OrderingSteps = {},
+): GraphRecipe<Vertex, ApplyGraphInput> {
   return {
     start: config,
     steps: {
@@ -33,9 +37,8 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectReads,
       connectTriggers,
       connectInstanceActions,
-      connectConditional,
       connectProgramChecks,
-      connectHeirs,
+      ...further,
       dropIdleProviders,
       keepForDestroyChanges,
     },

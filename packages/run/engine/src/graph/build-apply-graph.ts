@@ -5,7 +5,7 @@ import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
 import { importsByTarget } from "../refactoring/import-targets.js";
 import { indexState } from "../state-index.js";
-import { applyGraph } from "./apply-graph.js";
+import { applyGraph, type OrderingSteps } from "./apply-graph.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import { buildGraph } from "./build-graph.js";
 import { configGraph, wholeGraph } from "./config-graph.js";
@@ -32,6 +32,7 @@ export function buildApplyGraph(
   plan: Plan,
   schemas: Schemas,
   diags: DiagnosticSink,
+  further?: OrderingSteps,
 ): BuiltApplyGraph | undefined {
   const { config, dialect, log } = context;
   const selection = parseSelection(plan, { config, states: [plan.previousRunState, plan.priorState] }, diags);
@@ -51,6 +52,7 @@ export function buildApplyGraph(
   const isLimited = input.selection !== undefined || input.invoke !== undefined;
   const selected = isLimited ? derive({ keepSelected, disconnectImports }) : whole;
   const facts = resourceFacts(whole, input, { countsOrphans: false, rules: plan.lifecycleRules });
-  const graph = selected && buildGraph(applyGraph(selected), { config, schemas, dialect, plan, facts }, diags, log);
+  const graph =
+    selected && buildGraph(applyGraph(selected, further), { config, schemas, dialect, plan, facts }, diags, log);
   return graph && { graph, facts, input, instanceActions: indexInstanceActions(whole.vertices, plan.invocations) };
 }

@@ -3,15 +3,13 @@ import type { InputValue } from "@landform/config";
 import { concealingMarks, isWhollyKnown, type Value, withMarks } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { type Action, doubtingProviders, formatObject, type Plan, withDoubtedObjects } from "@landform/plan";
+import { type Action, type Plan, withDoubtedObjects } from "@landform/plan";
 import { type ApplyJournal, type ProviderOperation, type State, WorkingState } from "@landform/state";
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { findTiedChanges } from "../explanation/tied-changes.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
-import { hasConditionalChanges } from "../graph/ordering/connect-conditional.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
-import type { Vertex } from "../graph/vertex.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -25,17 +23,13 @@ import { changesWithoutConfig } from "../resource/generated-config/changes-witho
 import { shownImport } from "../resource/shown-import.js";
 import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
-import { applyVertex, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
-import { checkSurvivors, retainSurvivorProviders } from "../walk/apply/check-survivors.js";
-import { applyScheduled } from "../walk/apply/conditional/apply-conditional.js";
-import { Schedule } from "../walk/apply/conditional/schedule.js";
-import { settleDoubtedObjects } from "../walk/apply/doubted-objects.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
-import { walkWithRetry } from "../walk/apply/retry-deletions.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
+import { addedOrders, createApplyAdditions } from "./apply-additions.js";
 import { applyDrained, Drain } from "./drain.js";
 import { UncheckedImports } from "./unchecked-imports.js";
 import { UnverifiedResults } from "./unverified-results.js";
@@ -73,7 +67,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (diags.hasErrors) return;
   const schemas = await loadSchemas(context, start, providers, diags);
   if (diags.hasErrors) return;
-  const built = buildApplyGraph(context, plan, schemas, diags);
+  const built = buildApplyGraph(context, plan, schemas, diags, addedOrders);
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect } = input;
@@ -112,7 +106,6 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     invocationsOf: indexInvocations(plan.invocations),
     instanceActions,
     tally,
-    doubted: new Set(plan.doubtedObjects?.map(formatObject)),
     destroyed: [],
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
@@ -135,30 +128,17 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   expectChecks(plan, run.checks);
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
-  // These providers are also used outside the vertices that count as their uses.
-  for (const { provider, condition } of plan.changes) if (condition !== undefined) providers.retain(provider);
-  for (const provider of doubtingProviders(plan)) providers.retain(provider);
-  retainSurvivorProviders(run);
   reportGeneratedImports(plan, context);
-  const schedule = hasConditionalChanges(plan) ? new Schedule(graph, run, diags) : undefined;
-  const execute = (vertex: Vertex) => (schedule ? applyScheduled(vertex, schedule, run) : applyVertex(vertex, run));
-  await walkWithRetry(
-    graph,
-    {
-      name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
-      releasesProviders: request.inspect === undefined,
-      run,
-      execute: (vertex) => (isChange(vertex) ? count(vertex, execute(vertex), run, request) : execute(vertex)),
-      holdsVerticesBack: schedule !== undefined,
-      record: run.record,
-      signal: stop,
-      onRecovery: () => schedule?.recover(),
-    },
-    diags,
-  );
-  await schedule?.close();
-  await settleDoubtedObjects(run, diags);
-  await checkSurvivors(run, diags);
+  const { execute, walk, finish } = createApplyAdditions(graph, run, diags);
+  await walk({
+    name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
+    releasesProviders: request.inspect === undefined,
+    run,
+    execute: (vertex) => (isChange(vertex) ? count(vertex, execute(vertex), run, request) : execute(vertex)),
+    record: run.record,
+    signal: stop,
+  });
+  await finish();
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);

@@ -14,6 +14,7 @@ import type { OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
 import { indexState } from "../state-index.js";
+import { addedOrders } from "./apply-additions.js";
 
 export interface DrawRequest {
   /** The operation whose graph is drawn. */
@@ -62,7 +63,7 @@ function drawn(
   if (operation === "plan-destroy") return drawDestroyPlanGraph(mirrored, drawing);
   if (plan === undefined) return drawApplyGraph(mirrored, drawing);
   const facts = resourceFacts(mirrored, input, { countsOrphans: false, rules: plan.lifecycleRules });
-  const graph = buildGraph(applyGraph(mirrored), { ...input, plan, facts }, diags);
+  const graph = buildGraph(applyGraph(mirrored, addedOrders), { ...input, plan, facts }, diags);
   if (graph === undefined) return undefined;
   return plan.mode === "destroy" ? drawDestroyGraph(graph, drawing) : drawApplyGraph(graph, drawing);
 }

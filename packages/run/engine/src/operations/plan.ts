@@ -3,8 +3,9 @@ import type { CheckConfig } from "@landform/config";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { formatObject, type Plan, restoreObjects } from "@landform/plan";
+import { type Plan, restoreObjects } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
+import { type PlanAttempt, planRound } from "../additions/rounds/plan-round.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
 import { buildGraph } from "../graph/build-graph.js";
@@ -33,61 +34,45 @@ import { withPlaceholders } from "../resource/generated-config/placeholders.js";
 import { checkRuleAttributes } from "../rules/check-rule-attributes.js";
 import { type EvaluatedRule, evaluateRules } from "../rules/evaluate-rules.js";
 import { protectedObjects } from "../rules/protected-objects.js";
-import { sharedObjectProblems } from "../shared-objects/report-collisions.js";
-import { shiftWarning } from "../shifts/shift-warning.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { checkInvocations } from "../walk/invocations/check-invocations.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
-import { conditionalReplacements } from "../walk/plan/conditional-replacements.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import { deferDeletions } from "../walk/plan/defer-deletions.js";
 import { deferUnverifiable } from "../walk/plan/defer-unverifiable.js";
 import { EarlyReads } from "../walk/plan/early-reads.js";
-import { findDoubtedObjects } from "../walk/plan/find-doubted-objects.js";
 import { withNewMatches } from "../walk/plan/find-new-matches.js";
 import { keepStoredReads } from "../walk/plan/keep-stored-reads.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
-import { cutRound } from "../walk/plan/rounds/cut-round.js";
 import { unmatchedPatterns, unmatchedRules } from "../walk/plan/unmatched-patterns.js";
 import { unknownReplacements } from "../walk/plan/unmatched-replacements.js";
 import { walk } from "../walk/walk.js";
 import { checkApplyOrder } from "./check-apply-order.js";
+import { amendResults, guardPlan } from "./plan-additions.js";
 import { validateConfig } from "./validate.js";
 
 /**
  * Compute the changes that make the infrastructure match the configuration. With errors, the result may hold a partial
  * plan, which can be shown but not applied.
  */
-export async function plan(
+export function plan(
   context: OperationContext,
   request: PlanRequest,
   moveTrial?: MoveTrial,
 ): Promise<WithDiagnostics<Plan | undefined>> {
-  const { reasonNotToWait, ...round } = await planOnce(context, request, { moveTrial, providersWait: true });
-  if (reasonNotToWait === undefined) return round;
-  const { value, diagnostics } = await planOnce(context, request, { moveTrial, providersWait: false });
-  // A provider that misses its objects has probably looked in the wrong place. The round's refusal is then the safer result.
-  const isMisled = hasErrors(round.diagnostics) && value?.doubtedObjects !== undefined;
-  if (hasErrors(diagnostics) || isMisled) return round;
-  const detail = `Providers cannot wait for their settings, because ${reasonNotToWait}. They have planned with unknown settings, as they do without rounds. Check that they have not used a default region or cluster.`;
-  return {
-    value,
-    diagnostics: [...diagnostics, warningAt(undefined, "Planned with unknown provider settings", detail)],
-  };
+  return planRound((providersWait) => planOnce(context, request, { moveTrial, providersWait }));
 }
-
-type Attempt = WithDiagnostics<Plan | undefined> & Partial<Pick<PlanResults, "reasonNotToWait">>;
 
 function planOnce(
   context: OperationContext,
   request: PlanRequest,
   { moveTrial, providersWait }: Required<Pick<Planning, "moveTrial" | "providersWait">>,
-): Promise<Attempt> {
+): Promise<PlanAttempt> {
   return withProviders(context, async (providers) => {
     const startedAt = context.now?.() ?? new Date();
     const diags = new DiagnosticList();
@@ -142,19 +127,11 @@ function planOnce(
     if (context.signal?.aborted === true) diags.add(executionHalted);
     const value = results && assemblePlan({ ...planning, context, results, functionResults, errored: diags.hasErrors });
     if (value === undefined || moveTrial !== undefined) return { value, diagnostics: diags.items };
-    const shift = context.test === undefined ? shiftWarning(value, planned.context, schemas) : undefined;
-    if (shift !== undefined) diags.add(shift);
-    // A partial plan lacks changes, and the mocks of a test give many objects one ID.
-    if (!diags.hasErrors && context.test === undefined) {
-      const problems = sharedObjectProblems(
-        [{ config: planned.context.config, plan: value, schemas }],
-        context.dialect,
-      );
-      diags.addAll(problems.map(({ diagnostic }) => diagnostic));
-      if (diags.hasErrors) return { value: { ...value, errored: true }, diagnostics: diags.items };
-    }
+    const findings = guardPlan(value, planning);
+    diags.addAll(findings);
+    if (hasErrors(findings)) return { value: { ...value, errored: true }, diagnostics: diags.items };
     checkApplyOrder(planned.context, value, schemas, diags);
-    return { value, diagnostics: diags.items, reasonNotToWait: results?.reasonNotToWait };
+    return { value, diagnostics: diags.items, results };
   });
 }
 
@@ -259,10 +236,8 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   await earlyReads?.finish();
   deferUnverifiable(graph, run);
   deferDeletions(run);
-  const isApplyable = request.mode === "normal" && planning.moveTrial === undefined && !found.hasErrors;
-  if (isApplyable && run.results.deferred.length > 0) await cutRound(graph, run, found);
+  if (planning.moveTrial === undefined) await amendResults(graph, run, request, found);
   found.addAll(await run.openObjects.close());
-  if (planning.moveTrial === undefined) markConditionalChanges(graph, run, request);
   checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);
   // An invalid move may be the cause of the other errors.
@@ -279,22 +254,6 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   if (request.mode !== "destroy") diags.addAll(unmatched(planning, run));
   await request.inspect?.(inspectionOf(run), diags.items);
   return run.results;
-}
-
-/** Find the changes for which the plan had to assume the worst, so that the apply looks again. */
-function markConditionalChanges({ vertices }: Graph<ConfigVertex>, run: PlanRun, request: PlanRequest): void {
-  const { results } = run;
-  results.doubtedObjects = findDoubtedObjects(results);
-  if (request.mode !== "normal") return;
-  const doubted = new Set(results.doubtedObjects.map(formatObject));
-  if (doubted.size > 0)
-    results.markConditional(
-      "objectIsGone",
-      (each) => each.change.action === "create" && doubted.has(formatObject(each)),
-    );
-  if (request.conditionalReplacements === false) return;
-  const replacements = conditionalReplacements(vertices, run);
-  if (replacements.size > 0) results.markConditional("valuesChange", (each) => replacements.has(each));
 }
 
 /** Warnings for the patterns and `-replace` addresses that match nothing. */

@@ -5,6 +5,7 @@ import {
   formatProvider,
   type InstanceKey,
 } from "@landform/addrs";
+import type { Value } from "@landform/cty";
 import { addToGroup, invariant } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
 import type { ProviderSource } from "../operation.js";
@@ -27,8 +28,8 @@ export interface ConfiguredProvider {
 export class ProviderInstances {
   /** Provisioner plugins are closed together with the providers. */
   readonly provisioners: ProvisionerInstances;
-  /** The servers that each configured instance names in its settings, by `formatAbsProviderInstance`. */
-  readonly endpoints = new Map<string, string>();
+  /** The settings of each configured instance, without marks, by `formatAbsProviderInstance`. */
+  readonly settings = new Map<string, Value>();
   readonly #source: ProviderSource;
   readonly #idle = new Map<string, Promise<Provider>[]>();
   readonly #running: Promise<Provider>[] = [];

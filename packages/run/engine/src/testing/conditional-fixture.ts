@@ -3,13 +3,13 @@ import { DiagnosticList, invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { formatCondition, hasEffect, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { type ApplyJournal, emptyState, type State } from "@landform/state";
+import { Decisions } from "../additions/conditional/decisions.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import type { EngineEvent, OperationContext, PlanRequest } from "../operation.js";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
-import { Decisions } from "../walk/apply/conditional/decisions.js";
 import { DbCloud, dbProvider } from "./db-provider.js";
 import { contextFor, type Files, formatDiagnostics, formatState, planRequest } from "./engine-fixture.js";
 

@@ -13,7 +13,6 @@ import { settled } from "../evaluate/settled.js";
 import type { ProviderVertex } from "../graph/vertex.js";
 import { type Effect, type Findings, nothingFound } from "../resource/findings.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
-import { endpointsOf } from "../shared-objects/provider-facts.js";
 import type { Run } from "./run.js";
 
 /** Start a provider and give it its configuration; an empty one where no block has it. */
@@ -103,7 +102,7 @@ async function configureOne(
     // The sensitive arguments of a provider are its credentials.
     sent: marked ? [schemas ? markSensitive(marked, schemas.provider.block) : marked] : [],
   };
-  run.providers.endpoints.set(about.address, endpointsOf(config));
+  run.providers.settings.set(about.address, config);
   reportFromProvider(validated.diagnostics, about, found);
   if (!found.hasErrors) {
     const deferralAllowed = run.deferralAllowed && run.providersWait !== false;

@@ -7,11 +7,10 @@ import { hasInstance, instanceData, type Repetition } from "../../evaluate/repet
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
 import { applyData } from "../../resource/apply-data.js";
-import { applyManaged } from "../../resource/apply-managed.js";
+import { type ApplyTask, applyManaged } from "../../resource/apply-managed.js";
 import { missingSelf } from "../../resource/checks/missing-self.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { referencedValue } from "../../resource/marks.js";
-import type { InPlacePlan } from "../../resource/plan-in-place.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
 import { instanceBlock } from "../instance-block.js";
 import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
@@ -20,7 +19,11 @@ import type { ApplyRun } from "./apply-run.js";
 import { operationAt } from "./planned-operations.js";
 
 /** Make or change one instance as planned, or as `decided` says, or read it. */
-export async function applyInstance(vertex: ApplyVertex, run: ApplyRun, decided?: InPlacePlan): Promise<Findings> {
+export async function applyInstance(
+  vertex: ApplyVertex,
+  run: ApplyRun,
+  decided?: ApplyTask["decided"],
+): Promise<Findings> {
   const { resource, change } = vertex;
   const { address } = change;
   const diags = new DiagnosticList();

@@ -31,8 +31,6 @@ export interface ApplyRun extends Run {
   readonly invocationsOf: InvocationLookup;
   readonly instanceActions: InstanceActions;
   readonly tally: ChangeTally;
-  /** The plan's doubted objects, by `formatObject`. */
-  readonly doubted: ReadonlySet<string>;
   /** The objects that this apply has destroyed so far. */
   readonly destroyed: DestroyedObject[];
   readonly checks: CheckResults;

@@ -1,10 +1,9 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
-import { formatObject } from "@landform/plan";
 import { unknownAsNull } from "@landform/state";
 import type { ApplyGuard } from "../../apply-guard.js";
 import { isProgramCheck } from "../../graph/program-checks.js";
-import { type DestroyVertex, isEphemeral, type Vertex } from "../../graph/vertex.js";
+import { isEphemeral, type Vertex } from "../../graph/vertex.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
@@ -22,10 +21,12 @@ import { recordValue } from "../walk.js";
 import { applyInstance } from "./apply-instance.js";
 import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
-import { configureAndLook, destroyDoubted } from "./doubted-objects.js";
 import { expandPlanned } from "./expand-planned.js";
 import { forgetInstance } from "./forget-instance.js";
 import { onlyIfStorable } from "./storable-outputs.js";
+
+/** Takes one step of an apply. */
+export type Executor = (vertex: Vertex) => Findings | Promise<Findings>;
 
 /** What carrying out a plan does at each kind of vertex. */
 export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<Findings> {
@@ -45,7 +46,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "moduleCall":
       return expandModuleCall(vertex, run);
     case "provider":
-      return run.doubted.size === 0 ? configureProvider(vertex, run) : configureAndLook(vertex, run);
+      return configureProvider(vertex, run);
     case "expansion":
       return expandPlanned(vertex, run);
     case "actionBlock":
@@ -60,7 +61,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "apply":
       return applyInstance(vertex, run);
     case "destroy":
-      return destroy(vertex, run);
+      return destroyInstance(vertex, run);
     case "forget":
       return forgetInstance(vertex, run);
     case "resource":
@@ -77,11 +78,6 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "barrier":
       return nothingFound;
   }
-}
-
-function destroy(vertex: DestroyVertex, run: ApplyRun): Findings | Promise<Findings> {
-  const isDoubted = run.doubted.size > 0 && run.doubted.has(formatObject(vertex.change));
-  return isDoubted ? destroyDoubted(vertex, run) : destroyInstance(vertex, run);
 }
 
 /** An output that the guard denies does not reach the state. */

@@ -8,7 +8,6 @@ import { instanceBlock } from "../instance-block.js";
 import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
-import { readBeforeDeletion } from "./check-survivors.js";
 import { operationAt } from "./planned-operations.js";
 import { provisioningBeforeDestroying } from "./provisioning-before-destroying.js";
 
@@ -37,9 +36,6 @@ export async function destroyInstance(vertex: DestroyVertex, run: ApplyRun): Pro
   const task = { planned: change, stored, provisioning, ...key };
   const operation = operationAt(vertex);
   const actions = change.deposedKey === undefined ? run.instanceActions.get(name) : undefined;
-  const reading = readBeforeDeletion(change, run);
-  // A needless `await` would let a creation under the same name overtake this deletion.
-  if (reading !== undefined) await reading;
   const effects = await block.limiter.run(async () => {
     if (run.isStopping()) return undefined;
     if (actions && (await invokeInOrder(actions.beforeDestroy, undefined, run, diags)) !== "continue") return undefined;

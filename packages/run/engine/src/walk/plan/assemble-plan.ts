@@ -9,10 +9,8 @@ import {
 } from "@landform/plan";
 import { variableSources } from "../../evaluate/variable-sources.js";
 import type { OperationContext, PlanRequest } from "../../operation.js";
-import type { ProviderInstances } from "../../providers/provider-instances.js";
 import type { Schemas } from "../../providers/schemas.js";
 import { recordedChecks } from "../../resource/checks/declare-checks.js";
-import { requiredArgumentsByType } from "../../shared-objects/provider-facts.js";
 import { relevantAttributes } from "../relevance/relevant-attributes.js";
 import { concealUnevaluated } from "./conceal-unevaluated.js";
 import type { PlanResults } from "./plan-results.js";
@@ -22,7 +20,6 @@ export interface PlanParts {
   readonly request: PlanRequest;
   readonly results: PlanResults;
   readonly schemas: Schemas;
-  readonly providers: ProviderInstances;
   readonly startedAt: Date;
   readonly functionResults: ReadonlyMap<string, string>;
   readonly rules: readonly LifecycleRule[];
@@ -73,10 +70,6 @@ export function assemblePlan(parts: PlanParts): Plan {
     ...(request.minimalRefresh === true && {
       unreadObjects: request.mode === "destroy" ? changes.length : results.unreadObjects,
     }),
-    providerFacts: {
-      requiredArguments: requiredArgumentsByType(results, schemas),
-      endpoints: parts.providers.endpoints,
-    },
     // Following every reference is costly, and a plan without drift that is only shown as text never asks.
     get relevantAttributes() {
       relevant ??= relevantAttributes({ config, dialect }, schemas, { changes, outputChanges, moduleOutputs });

@@ -1,0 +1,114 @@
+import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import type { Path } from "@landform/cty";
+import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { BlockSchema } from "@landform/schema";
+import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
+import type { ConfigVertex, ResourceVertex } from "../../graph/vertex.js";
+import { resourceSchema } from "../../providers/schemas.js";
+import { type BlockInputs, blockInputs } from "./block-inputs.js";
+import { type Sources, ValueSources } from "./value-sources.js";
+
+type Input = Omit<ApplyGraphInput, "plan">;
+
+export const blockNameOf = memoize(({ address }: ResourceInstanceChange): string =>
+  formatConfigResource(configResourceOf(address)),
+);
+
+/** The changes of a plan, with the blocks that declare them. */
+export class ChangedBlocks {
+  /** Without those that do nothing. */
+  readonly changes: readonly ResourceInstanceChange[];
+  readonly sources: ValueSources;
+  readonly #input: Input;
+  readonly #blocks: ReadonlyMap<string, ResourceVertex>;
+  readonly #changes = new Map<string, ResourceInstanceChange[]>();
+  readonly #changesByType: ReadonlyMap<string, readonly ResourceInstanceChange[]>;
+  readonly #knownSources = memoize((_: ResourceVertex) => new Map<string, Sources>());
+  readonly #elementSources = memoize(({ module, config: { forEach } }: ResourceVertex) =>
+    forEach === undefined ? [] : [this.sources.ofExpressions(module, [forEach])],
+  );
+  readonly #inputs = memoize((block: ResourceVertex) =>
+    blockInputs(block, resourceSchema(this.#input.schemas, block.provider.provider, block.config)?.block, this.sources),
+  );
+
+  constructor(changes: readonly ResourceInstanceChange[], vertices: readonly ConfigVertex[], input: Input) {
+    this.changes = changes.filter(({ change }) => change.action !== "no-op");
+    this.sources = new ValueSources(vertices, input);
+    this.#input = input;
+    this.#changesByType = groupBy(this.changes, typeOf);
+    this.#blocks = new Map([...input.facts.keys()].map((vertex) => [formatConfigResource(vertex.address), vertex]));
+    for (const change of this.changes) addToGroup(this.#changes, blockNameOf(change), change);
+  }
+
+  blockOf(change: ResourceInstanceChange): ResourceVertex | undefined {
+    return this.#blocks.get(blockNameOf(change));
+  }
+
+  /** `block` is named by `formatConfigResource`, as are the results of `dependenciesOf`. */
+  changesOf(block: string): readonly ResourceInstanceChange[] {
+    return this.#changes.get(block) ?? [];
+  }
+
+  /** Includes `change` itself. */
+  changesOfType(change: ResourceInstanceChange): readonly ResourceInstanceChange[] {
+    return this.#changesByType.get(typeOf(change)) ?? [];
+  }
+
+  dependenciesOf(change: ResourceInstanceChange): readonly string[] {
+    const block = this.blockOf(change);
+    return (block && this.#input.facts.get(block)?.dependencies) ?? [];
+  }
+
+  schemaOf({ provider, address }: ResourceInstanceChange): BlockSchema {
+    return resourceSchema(this.#input.schemas, provider.provider, address.resource)?.block ?? noSchema;
+  }
+
+  /** The sources of each of these arguments, or nested blocks. */
+  sourcesOf(change: ResourceInstanceChange, names: readonly string[]): readonly Sources[] {
+    const block = this.blockOf(change);
+    if (block === undefined) return [];
+    const known = this.#knownSources(block);
+    return names.map((name) => {
+      const sources = known.get(name) ?? this.sources.ofArgument(block, name);
+      known.set(name, sources);
+      return sources;
+    });
+  }
+
+  forcingSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
+    return this.sourcesOf(change, argumentsAt(change.requiredReplace));
+  }
+
+  allSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
+    const { attributes, blockTypes } = this.schemaOf(change);
+    return [...this.sourcesOf(change, [...attributes.keys(), ...blockTypes.keys()]), ...this.elementSourcesOf(change)];
+  }
+
+  /** The sources of `each.value`. */
+  elementSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
+    const block = this.blockOf(change);
+    return block === undefined ? [] : this.#elementSources(block);
+  }
+
+  inputsOf(change: ResourceInstanceChange): BlockInputs | undefined {
+    const block = this.blockOf(change);
+    return block && this.#inputs(block);
+  }
+}
+
+/** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
+export function typeOf({ address: { resource } }: Pick<ResourceInstanceChange, "address">): string {
+  return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
+}
+
+/** The arguments or nested blocks into which `paths` lead. */
+export function argumentsAt(paths: readonly Path[]): readonly string[] {
+  return paths.flatMap(([step]) => (step?.kind === "attribute" ? [step.name] : []));
+}
+
+export function blocksIn(sources: readonly Sources[]): readonly ResourceVertex[] {
+  return sources.flatMap(({ attributes }) => [...attributes.keys()]);
+}
+
+const noSchema: BlockSchema = { attributes: new Map(), blockTypes: new Map() };

@@ -1,0 +1,116 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { asMap, isWhollyKnown, objectValue, type Value } from "@landform/cty";
+import { DiagnosticList, hasErrors } from "@landform/diagnostics";
+import type { ApplyVertex, Vertex } from "../../graph/vertex.js";
+import { evaluateConfig } from "../../resource/evaluate-config.js";
+import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
+import { applyInstance, declaredInstance } from "../../walk/apply/apply-instance.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { isChange } from "../../walk/apply/change-tally.js";
+import { unmarked } from "../common/object-names.js";
+import { stillExists } from "../doubted-objects/doubted-objects.js";
+import { decide } from "./decide.js";
+import type { InPlacePlan } from "./plan-in-place.js";
+import { isPostponed } from "./postponed-destructions.js";
+import type { Schedule } from "./schedule.js";
+
+const skipped: Findings = { ...nothingFound, isSkipped: true };
+
+/** Takes the place of `applyVertex` in an apply that has conditional changes. */
+export function applyScheduled(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
+  return schedule.track(vertex, takeStep(vertex, schedule, run));
+}
+
+async function takeStep(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
+  if (vertex.kind === "destroy" && isPostponed(vertex)) {
+    schedule.postponed.pass(vertex.change);
+    return nothingFound;
+  }
+  if (vertex.kind === "apply" && vertex.change.condition !== undefined) return applyConditional(vertex, schedule, run);
+  if (isChange(vertex) && !(await mayStart(vertex, schedule, run))) return skipped;
+  return run.providerFunctions.settle(() => schedule.execute(vertex));
+}
+
+/** Keep or update the object if it can stay, and otherwise do as planned. */
+async function applyConditional(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
+  if (!(await schedule.waitForPartners(vertex))) return skipped;
+  const diags = new DiagnosticList();
+  const effects: Effect[] = [];
+  const verdict = await decide(vertex, schedule.decisions, run, effects, diags);
+  if (verdict === undefined) return { diagnostics: diags.items, effects };
+  if (verdict === "as planned") return makeAsPlanned(vertex, schedule, run);
+  const kept = await keep(vertex, verdict, schedule, run);
+  return { ...kept, diagnostics: [...diags.items, ...kept.diagnostics] };
+}
+
+async function keep(vertex: ApplyVertex, decided: InPlacePlan, schedule: Schedule, run: ApplyRun): Promise<Findings> {
+  const { resource, change } = vertex;
+  const { action, after } = decided.plan.change;
+  run.context.onEvent?.({
+    kind: "decided",
+    address: change.address,
+    planned: change.condition === "objectIsGone" ? "create" : "replace",
+    outcome: action === "no-op" ? "keep" : "update",
+  });
+  if (action !== "no-op" && !(await mayUpdate(vertex, after, schedule))) return skipped;
+  const update = { ...change, change: { ...change.change, action: "update" } } as const;
+  const findings = await applyInstance({ kind: "apply", resource, change: update }, run, decided);
+  // The update stands in for the destruction: it may free a value that a later step takes.
+  if (!hasErrors(findings.diagnostics)) schedule.postponed.decide(change, "keep");
+  return findings;
+}
+
+async function makeAsPlanned(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
+  const { change, resource } = vertex;
+  schedule.decisions.confirm([change]);
+  if (!(await mayCreate(vertex, schedule, run))) return skipped;
+  const overwrites = change.condition === "objectIsGone" && run.working.getObject(change.address) !== undefined;
+  const findings = await applyInstance(vertex, run);
+  if (!overwrites || !hasErrors(findings.diagnostics)) return findings;
+  // A refused creation may return the existing object as tainted, and the next apply would destroy that.
+  const refusal = stillExists(
+    formatAbsResourceInstance(change.address),
+    "needs a change that the plan did not show",
+    resource.config.range,
+  );
+  return {
+    diagnostics: [refusal, ...findings.diagnostics],
+    effects: findings.effects.filter(({ kind }) => kind !== "object"),
+  };
+}
+
+/** This and the next two wait as long as the step must, and resolve to false if it is skipped. */
+async function mayStart(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
+  if (schedule.postponed.isClear(vertex)) return true;
+  if (!schedule.isAwaited(vertex)) return schedule.waitForTurn(vertex);
+  if (vertex.kind !== "apply") return true;
+  const { action } = vertex.change.change;
+  if (action !== "read" && action !== "update") return mayCreate(vertex, schedule, run);
+  return action === "read" || mayUpdate(vertex, await finalValues(vertex, run), schedule);
+}
+
+async function mayUpdate(vertex: ApplyVertex, values: Value, schedule: Schedule): Promise<boolean> {
+  const obstacles = schedule.decisions.obstacles.ofUpdate(vertex.change, values);
+  return obstacles.length === 0 || schedule.waitForObstacles(vertex, async () => obstacles);
+}
+
+function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
+  const { change } = vertex;
+  if (!schedule.isAwaited(vertex)) return schedule.waitForTurn(vertex);
+  return schedule.waitForObstacles(vertex, async () => [
+    change,
+    ...schedule.decisions.obstacles.ofCreation(change, await finalValues(vertex, run)),
+  ]);
+}
+
+/** The planned object, with the configuration's present values in place of the unknown ones. */
+async function finalValues(vertex: ApplyVertex, run: ApplyRun): Promise<Value> {
+  const planned = unmarked(vertex.change.change.after);
+  // The change itself reports any errors.
+  const ignored = new DiagnosticList();
+  const instance = declaredInstance(vertex, run, ignored)?.instance;
+  const config = instance && (await evaluateConfig(instance, ignored));
+  if (config === undefined) return planned;
+  const known = [...asMap(planned)].filter(([, value]) => isWhollyKnown(value));
+  return objectValue(new Map([...asMap(unmarked(config)), ...known]));
+}

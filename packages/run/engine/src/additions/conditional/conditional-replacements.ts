@@ -1,0 +1,115 @@
+import { formatConfigResource } from "@landform/addrs";
+import { isWhollyKnown } from "@landform/cty";
+import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import type { ConfigVertex, ResourceVertex } from "../../graph/vertex.js";
+import type { PlanRun } from "../../walk/plan/plan-run.js";
+import { ResourcePlaces } from "../../walk/plan/resource-places.js";
+import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
+import { strandsChildren } from "../common/waiting-children.js";
+import { mayProveNeedless } from "../rounds/round.js";
+import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
+import { blocksNeededBy } from "./needed-values.js";
+import { Obstacles } from "./obstacles.js";
+import { Ties } from "./ties.js";
+
+/**
+ * The replacements that the apply makes only if they prove necessary. Only unknown values force them, those may turn out
+ * unchanged, and no change that is made in any case needs the old object gone or the new one made.
+ */
+export function conditionalReplacements(
+  vertices: readonly ConfigVertex[],
+  run: PlanRun,
+): ReadonlySet<ResourceInstanceChange> {
+  const { results, context, schemas, facts } = run;
+  const replacements = results.changes.filter(isForcedByArguments);
+  if (replacements.length === 0) return new Set();
+  const { config, dialect } = context;
+  const blocks = new ChangedBlocks(results.changes, vertices, { config, dialect, schemas, facts });
+  const uncertain = replacements.filter((change) => {
+    const block = blocks.blockOf(change);
+    return block !== undefined && !hasSideEffects(block) && mayStayEqual(change, blocks);
+  });
+  if (uncertain.length === 0) return new Set();
+  const surroundings = surroundingsIn(run);
+  const candidates = uncertain.filter((change) => canWait(change, blocks, surroundings, run));
+  if (candidates.length === 0) return new Set();
+  const ties = new Ties(new Set(candidates), blocks, ({ address }) => results.previousRun.getObject(address));
+  ties.makeCertain([...knownObstacles(candidates, blocks), ...neededByLaterRounds(candidates, blocks, run)]);
+  return new Set(candidates.filter((change) => !ties.certain.has(change)));
+}
+
+/** What the plan does to other blocks. */
+interface Surroundings {
+  /** Managed resources that change in any way. */
+  readonly changed: ResourcePlaces;
+  readonly created: ResourcePlaces;
+  /** Blocks with an instance that is not new. */
+  readonly existing: ResourcePlaces;
+  readonly hasUnknownVariables: boolean;
+}
+
+function surroundingsIn({ results, variables }: PlanRun): Surroundings {
+  const places = { changed: new ResourcePlaces(), created: new ResourcePlaces(), existing: new ResourcePlaces() };
+  for (const { address, change, condition } of results.changes) {
+    if (address.resource.mode !== "managed") continue;
+    if (change.action !== "no-op") places.changed.add(address);
+    (change.action === "create" && condition === undefined ? places.created : places.existing).add(address);
+  }
+  return { ...places, hasUnknownVariables: [...variables.values()].some(({ value }) => !isWhollyKnown(value)) };
+}
+
+function canWait(
+  change: ResourceInstanceChange,
+  blocks: ChangedBlocks,
+  around: Surroundings,
+  { results }: PlanRun,
+): boolean {
+  const { address } = change;
+  const dependencies = blocks.dependenciesOf(change);
+  if (!around.hasUnknownVariables && !results.hasPending(address.module, dependencies)) return false;
+  // The old object must go before a former dependency changes, and nothing would order the decision before that.
+  const present = new Set(dependencies);
+  const former = results.refreshed.getObject(address)?.dependencies.filter((block) => !present.has(block)) ?? [];
+  if (around.changed.hasAny(former, address.module)) return false;
+  const isNew = (source: ResourceVertex): boolean => {
+    const names = [formatConfigResource(source.address)];
+    return around.created.hasAny(names, address.module) && !around.existing.hasAny(names, address.module);
+  };
+  return !blocks.forcingSourcesOf(change).some(({ attributes }) => [...attributes.keys()].some(isNew));
+}
+
+/** The candidates whose old objects are in the way of a change that they would wait for, as far as the plan's values show. */
+function knownObstacles(
+  candidates: readonly ResourceInstanceChange[],
+  blocks: ChangedBlocks,
+): readonly ResourceInstanceChange[] {
+  const obstacles = new Obstacles(candidates, blocks);
+  const awaited = new Set(candidates.flatMap((change) => blocks.dependenciesOf(change)));
+  const inTheWay = [...awaited]
+    .flatMap((block) => blocks.changesOf(block))
+    .flatMap((planned) => {
+      const { action, after } = planned.change;
+      const found = action === "create" ? obstacles.ofCreation(planned, after) : obstacles.ofUpdate(planned, after);
+      return found.filter((old) => blocks.dependenciesOf(old).includes(blockNameOf(planned)));
+    });
+  return [...inTheWay, ...candidates.filter((each) => obstacles.exchangesName(each, each.change.after))];
+}
+
+/** The candidates whose new values a deferred replacement needs, or whose new name would hide a deferred object. */
+function neededByLaterRounds(
+  candidates: readonly ResourceInstanceChange[],
+  blocks: ChangedBlocks,
+  { results: { deferred, passingNames }, state }: PlanRun,
+): readonly ResourceInstanceChange[] {
+  const certain = deferred.filter(
+    ({ change }) => isReplace(change.change.action) && (!mayProveNeedless(change) || passingNames.has(change)),
+  );
+  const sources = new Set(certain.flatMap(({ change }) => blocksNeededBy(change, blocks)));
+  return candidates.filter((change) => {
+    const block = blocks.blockOf(change);
+    return (
+      (block && sources.has(block)) ||
+      strandsChildren(change, change.change.after, blocks.schemaOf(change), { deferred, state })
+    );
+  });
+}

@@ -1,0 +1,91 @@
+import type { Value } from "@landform/cty";
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
+import { objectBefore } from "../../graph/ordering/object-before.js";
+import { type ApplyVertex, isConfigVertex, type ResourceVertex, type Vertex } from "../../graph/vertex.js";
+import { indexState } from "../../state-index.js";
+import { blocksIn, ChangedBlocks } from "../common/changed-blocks.js";
+import { handlesOf, isBelow } from "../common/object-names.js";
+import type { Sources } from "../common/value-sources.js";
+import { strandsChildren, type WaitingChildren } from "../common/waiting-children.js";
+import { Obstacles } from "./obstacles.js";
+import type { InPlacePlan } from "./plan-in-place.js";
+import { Ties } from "./ties.js";
+
+type Change = ResourceInstanceChange;
+
+/** What an apply has decided about its conditional changes. */
+export class Decisions {
+  readonly replacements: ReadonlySet<Change>;
+  readonly ties: Ties;
+  readonly obstacles: Obstacles;
+  readonly #blocks: ChangedBlocks;
+  readonly #staying = new Map<Change, InPlacePlan>();
+  readonly #onReplace: (change: Change) => void;
+  readonly #waiting: WaitingChildren;
+  #uses: Sources | undefined;
+
+  /** `onReplace` is called once for each conditional replacement that proves necessary. */
+  constructor(vertices: readonly Vertex[], input: ApplyGraphInput, onReplace: (change: Change) => void) {
+    const { changes, deferred, previousRunState, priorState } = input.plan;
+    this.#waiting = { deferred, state: indexState(priorState) };
+    this.replacements = new Set(changes.filter(({ condition }) => condition === "valuesChange"));
+    this.#blocks = new ChangedBlocks(changes, vertices.filter(isConfigVertex), input);
+    this.ties = new Ties(this.replacements, this.#blocks, (change) => objectBefore(previousRunState, change));
+    this.obstacles = new Obstacles(this.replacements, this.#blocks);
+    this.#onReplace = onReplace;
+    // A plan that release 0.6 has saved marks more replacements than are safe to skip.
+    for (const change of this.replacements) if (this.ties.certain.has(change)) onReplace(change);
+  }
+
+  isOpen(change: Change): boolean {
+    return !this.ties.certain.has(change) && !this.#staying.has(change);
+  }
+
+  keep(change: Change, plan: InPlacePlan): void {
+    this.#staying.set(change, plan);
+  }
+
+  /** The plan of an object that stays. Its update may have been skipped after a failure. */
+  planToKeep(change: Change): InPlacePlan | undefined {
+    return this.#staying.get(change);
+  }
+
+  /** Make `changes` as planned, and all that are tied to them. False if all were decided before. */
+  confirm(changes: readonly Change[]): boolean {
+    const open = changes.filter((change) => this.isOpen(change));
+    for (const change of this.ties.makeCertain(open, (each) => !this.isOpen(each)))
+      if (this.replacements.has(change)) this.#onReplace(change);
+    return open.length > 0;
+  }
+
+  /** Whether the ID of `object` names a dependency of which this apply makes a new object. */
+  hasNewParent(change: Change, object: Value): boolean {
+    const blocks = this.#blocks;
+    return blocks
+      .dependenciesOf(change)
+      .flatMap((block) => blocks.changesOf(block))
+      .filter((parent) => this.ties.certain.has(parent))
+      .some((parent) => handlesOf(parent.change.after).some((name) => isBelow(object, name)));
+  }
+
+  /** Whether an object that is updated to `values` would get a name that harms others. */
+  isHarmfulRename(change: Change, values: Value): boolean {
+    return (
+      this.obstacles.exchangesName(change, values) ||
+      strandsChildren(change, values, this.#blocks.schemaOf(change), this.#waiting)
+    );
+  }
+
+  blocksReadBy(change: Change): readonly ResourceVertex[] {
+    return blocksIn(this.#blocks.allSourcesOf(change));
+  }
+
+  /** Whether anything may read this attribute of the block's objects. */
+  isUsed({ resource }: ApplyVertex, attribute: string): boolean {
+    if (resource.config.postconditions.length > 0) return true;
+    this.#uses ??= this.#blocks.sources.ofEverything();
+    const used = this.#uses.attributes.get(resource);
+    return used !== undefined && (used.has(attribute) || used.has(undefined));
+  }
+}

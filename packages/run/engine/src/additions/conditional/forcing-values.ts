@@ -1,0 +1,43 @@
+import { isWhollyKnown, type Path, type Value, valuesEqual } from "@landform/cty";
+import type { ResourceInstanceChange } from "@landform/plan";
+import { attributeAtPath, type BlockSchema } from "@landform/schema";
+import type { ResourceVertex } from "../../graph/vertex.js";
+import { valueAt } from "../../resource/value-at.js";
+import type { ChangedBlocks } from "../common/changed-blocks.js";
+
+/** Tainted objects, `-replace` and `replace_triggered_by` have other reasons. */
+export function isForcedByArguments({ change: { action }, reason }: ResourceInstanceChange): boolean {
+  const destroys = action === "delete-then-create" || action === "create-then-delete";
+  return destroys && reason === "replace_because_cannot_update";
+}
+
+/** Somebody may rely on a replacement to run these. */
+export function hasSideEffects({ config }: ResourceVertex): boolean {
+  return config.provisioners.length + (config.lifecycle.actionTriggers?.length ?? 0) > 0;
+}
+
+/** Their results differ in every apply. */
+const changingFunctions = ["timestamp", "uuid", "bcrypt"];
+
+/** Whether every value that forces a replacement is unknown, and may turn out to be the present one. */
+export function mayStayEqual(planned: ResourceInstanceChange, blocks: ChangedBlocks): boolean {
+  const schema = blocks.schemaOf(planned);
+  return (
+    planned.requiredReplace.every((path) => path.length > 0 && mayBeEqualAt(path, planned, schema)) &&
+    !blocks.forcingSourcesOf(planned).some(({ functions }) => changingFunctions.some((name) => functions.has(name)))
+  );
+}
+
+function mayBeEqualAt(path: Path, { change }: ResourceInstanceChange, schema: BlockSchema): boolean {
+  const [old, planned] = [change.before, change.after].map((object) => valueAt(object, path));
+  // A path can lead into a collection that is unknown as a whole.
+  if (planned === undefined) return isUnknownAbove(path, change.after);
+  if (isWhollyKnown(planned)) return false;
+  // In a block, a provider may store an empty value for an argument that it plans as null.
+  const isComparable = old !== undefined && attributeAtPath(schema, path) !== undefined;
+  return !isComparable || valuesEqual(old, planned) !== false;
+}
+
+function isUnknownAbove(path: Path, object: Value): boolean {
+  return path.some((_, length) => valueAt(object, path.slice(0, length))?.kind === "unknown");
+}

@@ -1,0 +1,119 @@
+import { asMap, getAttribute, rawEquals, transformValue, unknownValue, type Value } from "@landform/cty";
+import { type Graph, walkGraph } from "@landform/dag";
+import { DiagnosticList } from "@landform/diagnostics";
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { ApplyVertex, ResourceVertex, Vertex } from "../../graph/vertex.js";
+import { applyData } from "../../resource/apply-data.js";
+import { evaluateConfig } from "../../resource/evaluate-config.js";
+import { referencedValue } from "../../resource/marks.js";
+import { readStored } from "../../resource/read-stored.js";
+import type { ConfiguredInstance } from "../../resource/resource-block.js";
+import { declaredInstance } from "../../walk/apply/apply-instance.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { applyVertex } from "../../walk/apply/apply-vertex.js";
+import { recordValue } from "../../walk/walk.js";
+import { unmarked } from "../common/object-names.js";
+import { planToStay } from "./decide.js";
+import type { Decisions } from "./decisions.js";
+
+const evaluatingKinds: readonly Vertex["kind"][] = ["variable", "local", "output", "moduleCall", "expansion"];
+
+/**
+ * Plan the `steps` that lie ahead as if the objects before each had stayed, and return the changes that could then not be
+ * made in place. No object changes. The walk evaluates every step again, and reports its errors then.
+ */
+export async function rehearse(
+  graph: Graph<Vertex>,
+  steps: ReadonlySet<Vertex>,
+  decisions: Decisions,
+  run: ApplyRun,
+): Promise<readonly ResourceInstanceChange[]> {
+  const rehearsal: Rehearsal = { decisions, run, needed: [], changing: new Map() };
+  const visit = async (vertex: Vertex): Promise<"done"> => {
+    if (vertex.kind === "apply") await rehearseChange(vertex, rehearsal);
+    else if (evaluatingKinds.includes(vertex.kind)) {
+      const { effects } = await run.providerFunctions.settle(() => applyVertex(vertex, run));
+      for (const effect of effects) recordValue(effect, run);
+    }
+    return "done";
+  };
+  await walkGraph(graph, { visit: (vertex) => (steps.has(vertex) ? visit(vertex) : "done") });
+  for (const vertex of steps) if (vertex.kind === "moduleCall") run.modules.forgetCall(vertex.module, vertex.call.name);
+  return run.isStopping() ? [] : rehearsal.needed;
+}
+
+interface Rehearsal {
+  readonly decisions: Decisions;
+  readonly run: ApplyRun;
+  readonly needed: ResourceInstanceChange[];
+  /** For each block, the attributes that its updates will change, or may. A new object changes them all. */
+  readonly changing: Map<ResourceVertex, ReadonlySet<string> | "all">;
+}
+
+async function rehearseChange(vertex: ApplyVertex, rehearsal: Rehearsal): Promise<void> {
+  const { run, decisions, needed, changing } = rehearsal;
+  const { change, resource } = vertex;
+  const instance = declaredInstance(vertex, run, new DiagnosticList())?.instance;
+  const foreseen = await instance?.block.limiter.run(() => foresee(vertex, instance, rehearsal));
+  if (foreseen === undefined && decisions.isOpen(change) && !mayStillExist(change, run)) needed.push(change);
+  const others = changing.get(resource) ?? [];
+  changing.set(
+    resource,
+    foreseen === undefined || others === "all" ? "all" : new Set([...others, ...foreseen.changed]),
+  );
+  const value = foreseen?.value ?? change.change.after;
+  const live = run.modules.at(change.address.module)?.resource(resource.localName);
+  live?.setInstance(change.address.key, instance === undefined ? value : referencedValue(value, instance.block));
+}
+
+/** Only a read can confirm the creation of a doubted object. */
+function mayStillExist({ condition, address }: ResourceInstanceChange, { working }: ApplyRun): boolean {
+  return condition === "objectIsGone" && working.getObject(address) !== undefined;
+}
+
+interface Foreseen {
+  readonly value: Value;
+  readonly changed: readonly string[];
+}
+
+/** Undefined if the change is made as planned, or if that cannot be told yet. */
+async function foresee(
+  vertex: ApplyVertex,
+  instance: ConfiguredInstance,
+  rehearsal: Rehearsal,
+): Promise<Foreseen | undefined> {
+  const { run, decisions } = rehearsal;
+  const { change } = vertex;
+  const { action, after } = change.change;
+  if (action === "no-op") return { value: after, changed: [] };
+  if (run.isStopping()) return undefined;
+  if (action === "read") return foreseeRead(change, instance, rehearsal);
+  const ignored = new DiagnosticList();
+  const stored = decisions.isOpen(change) ? run.working.getObject(change.address) : undefined;
+  const object = stored && (await readStored(instance, stored, ignored));
+  const config = object && (await evaluateConfig(instance, ignored));
+  if (object === undefined || config === undefined) return undefined;
+  const value = (await planToStay(vertex, instance, { object, config }, decisions, ignored))?.plan.change.after;
+  if (value === undefined || (action === "update" && decisions.obstacles.mayHideShift(change, value))) return undefined;
+  const present = unmarked(object.value);
+  const changed = [...asMap(unmarked(value))].filter(([name, each]) => !rawEquals(each, getAttribute(present, name)));
+  return { value, changed: changed.map(([name]) => name) };
+}
+
+/** A lookup finds its object before the update, so the attributes that the update may change stay unknown. */
+async function foreseeRead(
+  change: ResourceInstanceChange,
+  instance: ConfiguredInstance,
+  { decisions, changing }: Rehearsal,
+): Promise<Foreseen | undefined> {
+  const outdated = decisions.blocksReadBy(change).flatMap((block) => changing.get(block) ?? []);
+  if (!outdated.every((names) => names !== "all")) return undefined;
+  const silent = { ...instance, block: { ...instance.block, emit: () => {} } };
+  const { value: read } = await applyData(silent, change, new DiagnosticList());
+  if (read === undefined) return undefined;
+  const changed = outdated.flatMap((names) => [...names]);
+  const value = transformValue(read, ([step, ...rest], part) =>
+    step?.kind === "attribute" && rest.length === 0 && changed.includes(step.name) ? unknownValue(part.type) : part,
+  );
+  return { value, changed };
+}

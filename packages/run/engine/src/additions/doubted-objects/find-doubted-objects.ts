@@ -1,0 +1,30 @@
+import { formatAbsProviderConfig } from "@landform/addrs";
+import { type DoubtedObject, formatObject, type PlanMode } from "@landform/plan";
+import type { PlanResults } from "../../walk/plan/plan-results.js";
+import { objectsOf } from "../../walk/plan/state-objects.js";
+
+/** Record the objects that may still exist, and make their creation conditional. */
+export function markDoubtedObjects(results: PlanResults, mode: PlanMode): void {
+  results.doubtedObjects = findDoubtedObjects(results);
+  const doubted = new Set(results.doubtedObjects.map(formatObject));
+  if (mode !== "normal" || doubted.size === 0) return;
+  results.markConditional("objectIsGone", (each) => each.change.action === "create" && doubted.has(formatObject(each)));
+}
+
+/**
+ * The objects that a provider with unknown settings has reported as gone. Most providers take such a setting as unset,
+ * and so look in another region, account or cluster.
+ */
+export function findDoubtedObjects({ unsureProviders, previousRun, refreshed }: PlanResults): readonly DoubtedObject[] {
+  if (unsureProviders.size === 0) return [];
+  return [...previousRun.snapshot().resources.values()]
+    .filter(
+      ({ resource, provider }) => resource.mode === "managed" && unsureProviders.has(formatAbsProviderConfig(provider)),
+    )
+    .flatMap(objectsOf)
+    .map(({ state: { module, resource }, key, deposedKey }) => ({
+      address: { module, resource, key },
+      ...(deposedKey !== undefined && { deposedKey }),
+    }))
+    .filter(({ address, deposedKey }) => refreshed.getObject(address, deposedKey) === undefined);
+}

@@ -1,0 +1,57 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import { warningAt } from "../../diagnostics.js";
+import { isDestroyedLate, objectBefore } from "../../graph/ordering/object-before.js";
+import type { ApplyVertex, DestroyVertex, Vertex } from "../../graph/vertex.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { provisioningBeforeDestroying } from "../../walk/apply/provisioning-before-destroying.js";
+import { blockNameOf } from "../common/changed-blocks.js";
+
+/** Deletions, and the updates of their former dependents. The graph puts each deletion first, while its object may be in use. */
+export interface BlockedDeletions {
+  readonly deletions: readonly DestroyVertex[];
+  readonly updates: readonly ApplyVertex[];
+}
+
+/** The pairs among `vertices`. */
+export function findBlockedDeletions(vertices: readonly Vertex[], run: ApplyRun): BlockedDeletions {
+  const deletions = vertices.filter((vertex) => isPlainDeletion(vertex, run));
+  if (deletions.length === 0) return { deletions, updates: [] };
+  const deleted = new Set(deletions.map(({ change }) => blockNameOf(change)));
+  const updates = vertices.filter(isUpdate).filter((each) => formerDependencies(each, run).some(deleted.has, deleted));
+  const used = new Set(updates.flatMap((each) => formerDependencies(each, run)));
+  return { deletions: deletions.filter(({ change }) => used.has(blockNameOf(change))), updates };
+}
+
+/** A deletion with provisioners or actions is not plain, because a second attempt would run those again. */
+export function isPlainDeletion(vertex: Vertex, run: ApplyRun): vertex is DestroyVertex {
+  if (vertex.kind !== "destroy" || vertex.change.change.action !== "delete") return false;
+  const { address } = vertex.change;
+  return (
+    address.resource.mode === "managed" &&
+    !isDestroyedLate(vertex, run.plan.priorState) &&
+    !run.instanceActions.has(formatAbsResourceInstance(address)) &&
+    provisioningBeforeDestroying(address, run) === undefined
+  );
+}
+
+const isUpdate = (vertex: Vertex): vertex is ApplyVertex =>
+  vertex.kind === "apply" && vertex.change.change.action === "update";
+
+function formerDependencies({ change }: ApplyVertex, { plan }: ApplyRun): readonly string[] {
+  return objectBefore(plan.priorState, change)?.dependencies ?? [];
+}
+
+/** Advice for failed deletions whose updates could not go first. */
+export function waitingUpdateWarning(
+  { deletions: [deletion], updates }: BlockedDeletions,
+  run: ApplyRun,
+): Diagnostic[] {
+  if (deletion === undefined) return [];
+  const block = blockNameOf(deletion.change);
+  const update = updates.find((each) => formerDependencies(each, run).includes(block));
+  if (update === undefined) return [];
+  const [user, used] = [update, deletion].map(({ change }) => formatAbsResourceInstance(change.address));
+  const detail = `The update of ${user} comes after the deletion of ${used}, and was skipped. If the deletion has failed because the object is in use, add this to landform.hcl to delete it last:\n\n  lifecycle "${block}" { create_before_destroy = true }`;
+  return [warningAt(update.resource.config.range, "Update waits for a failed deletion", detail)];
+}

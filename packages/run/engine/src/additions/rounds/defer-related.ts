@@ -1,0 +1,97 @@
+import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { nullValue, unknownValue } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
+import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
+import { instanceKeys } from "../../evaluate/repetition.js";
+import { isEphemeral } from "../../graph/vertex.js";
+import { canTrigger } from "../../resource/replace-triggers.js";
+import { deferUnverifiable } from "../../walk/plan/defer-unverifiable.js";
+import { typeOf } from "../common/changed-blocks.js";
+import { EphemeralUsers } from "./ephemeral-users.js";
+import { ephemeralsSentBy } from "./ephemeral-uses.js";
+import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
+
+/** What the deferred changes involve. */
+interface Waiting {
+  /** The blocks that their existing objects depend on. */
+  readonly usedBlocks: Set<string>;
+  /** The types of their existing objects, by `typeOf`. */
+  readonly types: Set<string>;
+  readonly ephemerals: EphemeralUsers;
+}
+
+/**
+ * Defer every change that belongs with a deferred one, unless its block is `needed`. Returns the blocks on which the
+ * waiting objects depend.
+ */
+export function deferRelated(round: Round, needed: ReadonlySet<string>): ReadonlySet<string> {
+  const { results } = round.run;
+  const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new EphemeralUsers() };
+  // These objects may give up a name in this round, which is free only in the next.
+  for (const change of results.changes)
+    if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
+  for (let seen = 0; seen < results.deferred.length; ) {
+    addWaiting(waiting, results.deferred.slice(seen), round);
+    seen = results.deferred.length;
+    results.deferChanges((change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round));
+    deferUnverifiable(round.graph, round.run);
+  }
+  deferEphemerals(round, needed);
+  return waiting.usedBlocks;
+}
+
+function addWaiting(waiting: Waiting, deferred: readonly DeferredChange[], round: Round): void {
+  for (const object of waitingObjects(deferred, round)) {
+    waiting.types.add(typeOf(object));
+    for (const name of object.stored.dependencies) waiting.usedBlocks.add(name);
+    for (const name of dependenciesOf(blockOf(object), round)) waiting.usedBlocks.add(name);
+  }
+  for (const { change, address } of deferred) waiting.ephemerals.add(ephemeralsSentBy(change, round), address);
+}
+
+function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round): boolean {
+  const { results, context } = round.run;
+  const { module, resource } = change.address;
+  const { action } = change.change;
+  const name = blockOf(change);
+  const isUsed = waiting.usedBlocks.has(name);
+  const isUnsure = results.unsureProviders.has(formatAbsProviderConfig(change.provider));
+  if (action === "delete")
+    return isUsed || isUnsure || results.hasDeferred(module, storedObject(change, round)?.dependencies ?? []);
+  const block = round.blocks.get(name);
+  if (block === undefined || action === "forget") return false;
+  // One apply would replace, update or destroy the waiting object in step with this change.
+  const affectsUsers = isUsed && canTrigger(action, context.dialect);
+  const mayTakeName = resource.mode === "managed" && waiting.types.has(typeOf(change));
+  // With its real settings, the provider may find the object after all.
+  const isDoubted = action === "create" && isUnsure && results.previousRun.getObject(change.address) !== undefined;
+  return (
+    affectsUsers ||
+    isDoubted ||
+    mayTakeName ||
+    mayProveNeedless(change) ||
+    results.hasDeferred(module, dependenciesOf(name, round)) ||
+    round.inputsOf(block).changesInEveryPlan ||
+    ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.find(use) !== undefined)
+  );
+}
+
+/** The apply would otherwise open these before their dependencies exist. */
+function deferEphemerals(round: Round, needed: ReadonlySet<string>): void {
+  const { results, modules } = round.run;
+  for (const [name, block] of round.blocks) {
+    if (!isEphemeral(block) || needed.has(name)) continue;
+    for (const module of modules.instancesOf(block.module)) {
+      const live = module.resource(block.localName);
+      if (live === undefined || results.hasDeferred(module.address, [name])) continue;
+      if (!results.hasDeferred(module.address, dependenciesOf(name, round))) continue;
+      const read = { action: "read", before: nullValue(live.type), after: unknownValue(live.type) } as const;
+      const planned = { provider: block.provider, change: read, requiredReplace: [], private: noBytes };
+      for (const key of instanceKeys(live.repetition)) {
+        const address = { module: module.address, resource: block.address.resource, key };
+        const change = { address, previousAddress: address, ...planned };
+        results.addDeferred({ reason: "deferred_prereq", address: formatAbsResourceInstance(address), change });
+      }
+    }
+  }
+}

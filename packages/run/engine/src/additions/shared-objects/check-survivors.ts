@@ -1,0 +1,122 @@
+// An object that shares an ID, its identity or its arguments with a destroyed one is read before and after the deletion.
+
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
+import { formatObject, type ResourceInstanceChange } from "@landform/plan";
+import { errorAt, warningAt } from "../../diagnostics.js";
+import { resourceSchema } from "../../providers/schemas.js";
+import type { Effect } from "../../resource/findings.js";
+import type { ApplyRun, DestroyedObject } from "../../walk/apply/apply-run.js";
+import type { Executor } from "../../walk/apply/apply-vertex.js";
+import { dataOfValue, isEmpty, parseObject } from "../common/fields.js";
+import { readRemote } from "../common/read-remote.js";
+import { currentTraits, type Suspect, suspectsOf } from "./find-suspects.js";
+import { requiredArgumentsOf } from "./provider-facts.js";
+
+/** Read the suspects of each deletion before it, and keep their providers running for `checkSurvivors`. */
+export function withSuspectsRead(execute: Executor, run: ApplyRun): Executor {
+  for (const { provider } of allSuspects(run)) run.providers.retain(provider);
+  if (suspectsOf(run).unchanged.size === 0) return execute;
+  return (vertex) => {
+    const reading = vertex.kind === "destroy" ? readBeforeDeletion(vertex.change, run) : undefined;
+    return reading === undefined ? execute(vertex) : reading.then(() => execute(vertex));
+  };
+}
+
+/** Read the unchanged objects that destroying the object of `change` may hit, each once. Undefined if there are none. */
+function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Promise<unknown> | undefined {
+  const { doomed, unchanged } = suspectsOf(run);
+  const groups = (doomed.get(formatObject(change)) ?? [])
+    .map((trait) => unchanged.get(trait))
+    .filter((group) => group !== undefined);
+  return groups.length === 0 ? undefined : Promise.all(groups.map(earlierReads(run).readGroup));
+}
+
+/**
+ * Fail the apply for each remaining object that a deletion has hit. This runs after the walk, because a deletion and a
+ * creation without a dependency between them can finish in either order.
+ */
+export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
+  if (run.destroyed.length === 0) return;
+  const { doomed } = suspectsOf(run);
+  const traits = run.destroyed.flatMap((cause) =>
+    (doomed.get(formatObject(cause.change)) ?? []).map((trait) => ({ trait, cause })),
+  );
+  const byTrait = groupBy(traits, ({ trait }) => trait);
+  const checks = allSuspects(run).flatMap((suspect) => {
+    const name = formatAbsResourceInstance(suspect.address);
+    // A successor that was created after the deletion cannot have been hit by it.
+    const canHaveHit = ({ change, wasDeposed }: DestroyedObject): boolean =>
+      wasDeposed || formatAbsResourceInstance(change.address) !== name;
+    const [match] = currentTraits(suspect, run).texts.flatMap(
+      (trait) => byTrait.get(trait)?.find(({ cause }) => canHaveHit(cause)) ?? [],
+    );
+    return match === undefined ? [] : [check(suspect, match.cause, run)];
+  });
+  for (const diagnostic of (await Promise.all(checks)).flat()) diags.add(diagnostic);
+}
+
+function allSuspects(run: ApplyRun): readonly Suspect[] {
+  const { unchanged, written } = suspectsOf(run);
+  return [...new Set([...unchanged.values()].flat()), ...written];
+}
+
+/** Some providers do not report that an object is gone, and return it with an empty required argument instead. */
+type Loss =
+  | { readonly kind: "gone"; readonly removal: Effect }
+  | { readonly kind: "emptied"; readonly argument: string };
+
+/** The reads before the deletions of one run. Many deletions can wait for one group of suspects. */
+const earlierReads = memoize((run: ApplyRun) => {
+  const losses = new Map<Suspect, Loss | undefined>();
+  const read = memoize(async (suspect: Suspect): Promise<void> => {
+    losses.set(suspect, await findLoss(suspect, run, new DiagnosticList()));
+  });
+  return { losses, readGroup: memoize((group: readonly Suspect[]) => Promise.all(group.map(read))) };
+});
+
+/** Undefined if the object is intact, or cannot be read. */
+async function findLoss(
+  { address, provider }: Suspect,
+  run: ApplyRun,
+  diags: DiagnosticSink,
+): Promise<Loss | undefined> {
+  const schema = resourceSchema(run.schemas, provider.provider, address.resource);
+  const recorded = run.working.getResource(address)?.provider;
+  if (schema === undefined || recorded === undefined || run.providers.retain(recorded) === undefined) return undefined;
+  const read = await readRemote({ address }, run, diags);
+  if (read?.kind !== "exists") return read;
+  const [before, after] = [parseObject(run.working.getObject(address)?.attributesJson), dataOfValue(read.value)];
+  const argument = requiredArgumentsOf(schema).find((name) => isEmpty(after[name]) && !isEmpty(before[name] ?? null));
+  return argument === undefined ? undefined : { kind: "emptied", argument };
+}
+
+async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): Promise<readonly Diagnostic[]> {
+  const wasLostBefore = earlierReads(run).losses.get(suspect) !== undefined;
+  if (wasLostBefore) return [];
+  const problems = new DiagnosticList();
+  const loss = await findLoss(suspect, run, problems);
+  const name = formatAbsResourceInstance(suspect.address);
+  const causeName = formatAbsResourceInstance(cause.change.address);
+  const destroyed = cause.wasDeposed ? `the old object of ${causeName}` : causeName;
+  if (loss === undefined) {
+    const failure = problems.items.find(({ severity }) => severity === "error");
+    if (failure === undefined) return [];
+    const detail = `${name} may be the same remote object as ${destroyed}, which was destroyed. Reading it failed: ${failure.summary}\n\nRun a plan to see whether it still exists.`;
+    return [warningAt(undefined, "Cannot tell whether the object exists", detail)];
+  }
+  if (loss.kind === "gone") {
+    run.record(loss.removal);
+    run.tally.lose(name);
+  }
+  const [finding, repair] =
+    loss.kind === "gone"
+      ? ["no longer exists", "It has been removed from the state, and the next apply creates it again."]
+      : [`has lost its "${loss.argument}"`, "Apply again to restore it."];
+  const advice =
+    causeName === name
+      ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
+      : "";
+  const detail = `${name} ${finding} after ${destroyed} was destroyed, so the two were probably one remote object. ${repair}${advice}`;
+  return [{ ...errorAt(undefined, "Deletion removed an object that is still declared", detail), address: name }];
+}

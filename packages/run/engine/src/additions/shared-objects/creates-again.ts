@@ -1,0 +1,39 @@
+import { attributeStep } from "@landform/cty";
+import { writtenAt } from "../../evaluate/written-argument.js";
+import { type Fields, fieldsOfValue, metadataNameFields, uidField } from "../common/fields.js";
+import type { Holder } from "./holders.js";
+import { providerParts } from "./proof.js";
+
+/**
+ * Whether a replacement may create the object that it has just destroyed. That is so if the block's arguments name the
+ * object, rather than an ID that the service generates, and none of them is known to change.
+ */
+export function mayCreateAgain(holder: Holder): boolean {
+  const { planned, evidence, globalId, identity } = holder;
+  if (planned?.change.action !== "delete-then-create") return false;
+  const before = evidence.attributes;
+  const after = fieldsOfValue(planned.change.after);
+  const changes = (name: string): boolean => after.get(name) !== undefined && after.get(name) !== before.get(name);
+  if (before.get(uidField)) return !metadataNameFields.some(changes);
+  const isInName = (name: string): boolean => identity?.has(name) || hasSegment(globalId, before.get(name));
+  const naming = [...before.keys()].filter(isInName);
+  return !naming.some(changes) && isNamedByArguments(holder, naming, after);
+}
+
+function isNamedByArguments(holder: Holder, naming: readonly string[], after: Fields): boolean {
+  const { block, evidence, globalId, identity } = holder;
+  const isGiven = (name: string): boolean =>
+    after.get(name) !== undefined ||
+    (block !== undefined && writtenAt(block.body, [attributeStep(name)]) !== undefined);
+  const parts = naming.filter((name) => identity?.get(name) && !providerParts.includes(name));
+  if (identity !== undefined && parts.every(isGiven)) return true;
+  return naming.filter(isGiven).some((name) => {
+    const text = evidence.attributes.get(name);
+    return typeof text === "string" && globalId?.endsWith(text) === true;
+  });
+}
+
+function hasSegment(globalId: string | undefined, text: string | null | undefined): boolean {
+  const delimited = (path: string): string => `/${path}/`.replaceAll(/[:/]+/g, "/");
+  return globalId !== undefined && typeof text === "string" && delimited(globalId).includes(delimited(text));
+}

@@ -1,0 +1,67 @@
+import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { addToGroup, memoize } from "@landform/diagnostics";
+import { formatObject, isReplace, type ResourceInstanceChange } from "@landform/plan";
+import { resourceSchema } from "../../providers/schemas.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import type { StoredObjectTest } from "./holders.js";
+import { storedCandidateTest } from "./stored-candidates.js";
+import { type Traits, traitsOf } from "./traits.js";
+
+export type Suspect = Pick<ResourceInstanceChange, "address" | "provider">;
+
+/** The objects that the plan's deletions may hit. */
+export interface Suspects {
+  /** The traits of each object that the plan destroys, by `formatObject`. */
+  readonly doomed: ReadonlyMap<string, readonly string[]>;
+  /** The objects that stay as they are, by each trait that they share with a doomed one. */
+  readonly unchanged: ReadonlyMap<string, readonly Suspect[]>;
+  /** The objects that the apply creates or updates. Their traits are known only afterwards. */
+  readonly written: readonly Suspect[];
+}
+
+/** The first call for a run must come before the walk. */
+export const suspectsOf = memoize((run: ApplyRun): Suspects => {
+  const changes = run.plan.changes.filter(
+    ({ address, change }) => change.action !== "no-op" && address.resource.mode === "managed",
+  );
+  const destroying = changes
+    .filter(({ change }) => change.action === "delete" || isReplace(change.action))
+    .map((change) => ({ change, ...currentTraits(change, run, change.deposedKey) }));
+  const doomed = new Map(destroying.map(({ change, texts }) => [formatObject(change), texts]));
+  if (doomed.size === 0) return { doomed, unchanged: new Map(), written: [] };
+  const types = new Set(destroying.map(({ change }) => change.address.resource.type));
+  const global = destroying.filter(({ globalId }) => globalId !== undefined);
+  const providers = new Set(global.map(({ change }) => formatAbsProviderConfig(change.provider)));
+  const written = changes.filter(
+    ({ address, provider, deposedKey }) =>
+      deposedKey === undefined &&
+      !run.leaving.has(formatAbsResourceInstance(address)) &&
+      (types.has(address.resource.type) || providers.has(formatAbsProviderConfig(provider))),
+  );
+  const hasGlobalId = storedCandidateTest(
+    global.map(({ change, globalId }) => ({ address: change.address, globalId, identity: undefined })),
+  );
+  const changed = new Set([...changes.map(formatObject), ...run.leaving]);
+  const wanted = new Set([...doomed.values()].flat());
+  const unchanged = new Map<string, Suspect[]>();
+  for (const suspect of storedObjects(run, (type, object) => types.has(type) || hasGlobalId(type, object))) {
+    if (changed.has(formatAbsResourceInstance(suspect.address))) continue;
+    for (const text of currentTraits(suspect, run).texts) if (wanted.has(text)) addToGroup(unchanged, text, suspect);
+  }
+  return { doomed, unchanged, written };
+});
+
+export function currentTraits({ address, provider }: Suspect, run: ApplyRun, deposedKey?: string): Traits {
+  const stored = run.working.getObject(address, deposedKey);
+  const schema = resourceSchema(run.schemas, provider.provider, address.resource);
+  return stored && schema ? traitsOf(address.resource.type, stored, schema) : { texts: [], globalId: undefined };
+}
+
+function* storedObjects({ plan }: ApplyRun, isWanted: StoredObjectTest): Iterable<Suspect> {
+  for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
+    if (resource.mode !== "managed") continue;
+    for (const [key, { current }] of instances)
+      if (current !== undefined && isWanted(resource.type, current))
+        yield { address: { module, resource, key }, provider };
+  }
+}

@@ -1,0 +1,167 @@
+import {
+  type AbsProviderConfig,
+  type AbsResourceInstance,
+  formatAbsProviderInstance,
+  formatAbsResource,
+  formatAbsResourceInstance,
+  type InstanceKey,
+} from "@landform/addrs";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
+import { attributeStep } from "@landform/cty";
+import { isForgettingReplace, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import type { InstanceState, StoredObject } from "@landform/state";
+import { moduleAt } from "../../config-tree.js";
+import { resourceConfig } from "../../evaluate/resource-config.js";
+import { writtenAt } from "../../evaluate/written-argument.js";
+import type { SchemaSource } from "../../providers/schemas.js";
+import { dataOfValue, fieldsOfData, fieldsOfValue, parseObject } from "../common/fields.js";
+import { type Evidence, type Proof, proofOf } from "./proof.js";
+import { isMeantToBeShared, survivesDestruction } from "./type-facts.js";
+
+export interface PlannedRoot {
+  readonly config: ModuleNode;
+  readonly plan: Plan;
+  /** The root's name, if it is one of many. */
+  readonly name?: string;
+  /** With the schemas, identities are also compared within each provider configuration. */
+  readonly schemas?: SchemaSource;
+}
+
+/** An address with the object that it holds, or is going to hold. */
+export interface Holder extends Proof {
+  readonly root: PlannedRoot;
+  readonly address: AbsResourceInstance;
+  /** The address in the stored state. */
+  readonly previousAddress: AbsResourceInstance;
+  readonly block: ResourceConfig | undefined;
+  /** Absent for an object that the plan leaves out. */
+  readonly planned?: ResourceInstanceChange;
+  /** What the plan does with the object. An import counts as a change. */
+  readonly fate: "destroyed" | "created" | "changed" | "kept";
+}
+
+/** The objects that the plan destroys, creates or changes, and that can be recognized. */
+export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<ResourceInstanceChange>): Iterable<Holder> {
+  for (const planned of changesOf(root.plan)) {
+    if (!candidates.has(planned) || isUntouched(planned)) continue;
+    const { action } = planned.change;
+    if (action === "create" || isReplace(action)) yield* holderOfChange(root, planned, "created");
+    if (action === "update" || action === "no-op") yield* holderOfChange(root, planned, "changed");
+    if (action === "delete" || (isReplace(action) && !isForgettingReplace(action)))
+      yield* holderOfChange(root, planned, "destroyed");
+  }
+}
+
+export type StoredObjectTest = (type: string, object: StoredObject) => boolean;
+
+/** The declared objects that stay as they are. Those that the plan leaves out count if they are wanted. */
+export function* keptHolders(
+  root: PlannedRoot,
+  candidates: ReadonlySet<ResourceInstanceChange>,
+  isWanted: StoredObjectTest,
+): Iterable<Holder> {
+  const { plan } = root;
+  const changes = changesOf(plan).filter((planned) => candidates.has(planned));
+  for (const planned of changes) if (isUntouched(planned)) yield* holderOfChange(root, planned, "kept");
+  if (!isPartial(plan)) return;
+  const covered = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
+  for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
+    if (resource.mode !== "managed") continue;
+    for (const [key, current] of wantedObjects(resource.type, instances, isWanted)) {
+      const address = { module, resource, key };
+      if (covered.has(formatAbsResourceInstance(address))) continue;
+      const data = parseObject(current.attributesJson);
+      const identity = fieldsOfData(parseObject(current.identityJson));
+      const object = { attributes: fieldsOfData(data), data: () => data, identity };
+      const holders = holderOf(root, { address, previousAddress: address, provider }, "kept", object);
+      yield* holders.filter(({ block }) => block !== undefined);
+    }
+  }
+}
+
+function wantedObjects(
+  type: string,
+  instances: ReadonlyMap<InstanceKey, InstanceState>,
+  isWanted: StoredObjectTest,
+): ReadonlyMap<InstanceKey, StoredObject> {
+  const wanted = new Map<InstanceKey, StoredObject>();
+  instances.forEach(({ current }, key) => {
+    if (current !== undefined && isWanted(type, current)) wanted.set(key, current);
+  });
+  return wanted;
+}
+
+export function isUntouched({ change }: ResourceInstanceChange): boolean {
+  return change.action === "no-op" && change.importing === undefined;
+}
+
+/** Whether the state can have objects for which the plan has no change. */
+export function isPartial({ targets, excludes, deferred }: Plan): boolean {
+  return targets.length + excludes.length + deferred.length > 0;
+}
+
+/** The changes of current managed objects. A deferred deletion is certain, so it counts already. */
+export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanceChange[] {
+  const deletions = deferred.map(({ change }) => change).filter(({ change }) => change.action === "delete");
+  return [...changes, ...deletions].filter(
+    ({ address, deposedKey }) => address.resource.mode === "managed" && deposedKey === undefined,
+  );
+}
+
+function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate: Holder["fate"]): readonly Holder[] {
+  const { before, beforeIdentity, after } = planned.change;
+  const value = fate === "created" ? after : before;
+  // The planned identity of a new object has null for what is unknown, so only its arguments count.
+  const attributes = fieldsOfValue(value);
+  const identity = fieldsOfValue(fate === "created" ? undefined : beforeIdentity);
+  if (fate === "destroyed" && survivesDestruction(planned.address.resource.type, attributes)) return [];
+  const object = { attributes, data: () => dataOfValue(value), identity };
+  return holderOf(root, planned, fate, object).map((holder) => ({ ...holder, planned }));
+}
+
+const arnPath = [attributeStep("arn")];
+
+function holderOf(
+  root: PlannedRoot,
+  { address, previousAddress, provider }: Pick<ResourceInstanceChange, "address" | "previousAddress" | "provider">,
+  fate: Holder["fate"],
+  { attributes, data, identity }: Pick<Evidence, "attributes" | "data" | "identity">,
+): readonly Holder[] {
+  const { type } = address.resource;
+  if (isMeantToBeShared(type)) return [];
+  const node = moduleAt(
+    root.config,
+    address.module.map(({ name }) => name),
+  );
+  const block = node && resourceConfig(node.module, address.resource);
+  const identitySchema = root.schemas?.get(provider.provider)?.identities.get(type);
+  const configuration = configurationOf(root, provider, address, fate);
+  const facts = root.plan.providerFacts;
+  const proof = proofOf({
+    type,
+    providerType: provider.provider.type,
+    configuration: identitySchema && configuration,
+    endpoints: configuration && facts?.endpoints.get(configuration),
+    required: facts?.requiredArguments.get(type),
+    data,
+    attributes,
+    identity,
+    identitySchema,
+    setsArn: attributes.has("arn") && block !== undefined && writtenAt(block.body, arnPath) !== undefined,
+  });
+  return proof.keys.length === 0 ? [] : [{ ...proof, root, address, previousAddress, block, fate }];
+}
+
+/** A plan does not say which instance of a provider with `for_each` gets a new object. */
+function configurationOf(
+  { config, plan }: PlannedRoot,
+  provider: AbsProviderConfig,
+  address: AbsResourceInstance,
+  fate: Holder["fate"],
+): string | undefined {
+  const blocks = moduleAt(config, provider.module)?.module.providerConfigs.values() ?? [];
+  const isRepeated = [...blocks].some(({ alias, forEach }) => alias === provider.alias && forEach !== undefined);
+  if (!isRepeated) return formatAbsProviderInstance({ config: provider, key: undefined });
+  const key = plan.priorState.resources.get(formatAbsResource(address))?.instances.get(address.key)?.providerKey;
+  return fate === "created" || key === undefined ? undefined : formatAbsProviderInstance({ config: provider, key });
+}

@@ -1,0 +1,115 @@
+import {
+  configResourceOf,
+  formatAbsResourceInstance,
+  formatConfigResource,
+  formatModule,
+  moduleOf,
+} from "@landform/addrs";
+import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import { commandFor, type Dialect, shellWord } from "@landform/dialect";
+import { moduleAt } from "../../config-tree.js";
+import { errorAt, warningAt } from "../../diagnostics.js";
+import { removalOf, removedBlocks } from "../../refactoring/removed-blocks.js";
+import { type Collision, findCollisions } from "./find-collisions.js";
+import type { Holder, PlannedRoot } from "./holders.js";
+
+export interface SharedObjectProblem {
+  readonly root: PlannedRoot;
+  readonly diagnostic: Diagnostic;
+}
+
+/**
+ * An error for each block that is proved to destroy an object which another address goes on holding, or else a warning
+ * for each pair of blocks that share an object. With several roots, only pairs from different roots are reported.
+ */
+export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dialect): readonly SharedObjectProblem[] {
+  const all = findCollisions(roots);
+  const losses = all.filter(({ kind }) => kind === "loss");
+  // A pair gets one message, which is about its deletion if it has one.
+  const deletionsFirst = all.toSorted(
+    (a, b) => Number(b.touched.fate === "destroyed") - Number(a.touched.fate === "destroyed"),
+  );
+  return [...groupBy(losses.length > 0 ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
+    const [first] = collisions;
+    if (first === undefined) return [];
+    const diagnostic = first.kind === "loss" ? refusal(first, collisions, dialect) : warning(first);
+    return [{ root: first.touched.root, diagnostic }];
+  });
+}
+
+/** All instances of a block share one message, as do all objects of a deleted module, and both sides of a pair. */
+function mistakeOf({ touched, other, kind }: Collision): string {
+  if (kind === "loss") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
+  return JSON.stringify([touched, other].map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
+}
+
+function warning(collision: Collision): Diagnostic {
+  const { touched, other, kind } = collision;
+  const relation =
+    kind === "unproved" ? "may be the same remote object, although their values differ" : "are the same remote object";
+  const detail = `${described(touched)} and ${described(other)} ${relation}. ${adviceFor(collision)}`;
+  return warningAt(touched.block?.range, "Two addresses hold one object", detail);
+}
+
+function adviceFor({ touched, other, kind }: Collision): string {
+  const check = "The apply then checks that the second still exists.";
+  if (kind === "allowed") return `allow_shared_destroy lets this plan destroy the first. ${check}`;
+  if (kind === "replaced")
+    return `Replacing the first deletes the object and its data for both. ${check} To avoid this, declare the object only once.`;
+  if (touched.fate === "destroyed")
+    return `This plan destroys the first. ${check} If they are one, remove the first with "state rm" instead.`;
+  return touched.fate === "created" || other.fate === "created"
+    ? "The creation will fail or overwrite the other. Give each its own name, or declare the object only once."
+    : "Each can undo the changes of the other. Remove one of them, and the next plan shows how to keep the object.";
+}
+
+function refusal({ touched, other }: Collision, all: readonly Collision[], dialect: Dialect): Diagnostic {
+  const module = deletedModuleOf(touched);
+  const group = module === undefined ? "its block's instances" : `the objects in ${module}`;
+  const rest = all.length > 1 ? ` The same holds for ${all.length - 1} more of ${group}.` : "";
+  const problem = `This plan would destroy ${described(touched)}, but ${described(other)} is the same remote object and goes on holding it.${rest}`;
+  const place = touched.root.name === undefined ? "" : ` in ${touched.root.name}`;
+  const addresses = all.map((each) => shellWord(formatAbsResourceInstance(each.touched.previousAddress)));
+  const command = commandFor({ ...dialect.target, root: touched.root.name ?? dialect.target?.root });
+  const kept = module === undefined ? "it" : "it and the module's other objects, which may be shared too";
+  const remedy = fitsRemovedBlock(touched, all.length, dialect)
+    ? `${kept}, add this block to the root module${place}:\n\n  removed {\n    from = ${module ?? blockName(touched)}\n    lifecycle {\n      destroy = false\n    }\n  }`
+    : `it, run this command and plan again:\n\n  ${command} state rm ${addresses.join(" ")}`;
+  const labels = all.map((each) => JSON.stringify(formatAbsResourceInstance(each.touched.address)));
+  const rules = labels.map((label) => `  lifecycle ${label} { allow_shared_destroy = true }`).join("\n");
+  const override = `If you know that nothing would be lost, add this to landform.hcl${place}:\n\n${rules}`;
+  const detail = `${problem}\n\n${override}\n\nTo destroy the object, remove both. To keep ${remedy}`;
+  const subject = touched.block ?? (other.root === touched.root ? other.block : undefined);
+  return errorAt(subject?.range, "Object is still declared at another address", detail);
+}
+
+/** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared, or their module is deleted. */
+function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect): boolean {
+  const { config, plan } = holder.root;
+  if (holder.block !== undefined || plan.mode !== "normal") return false;
+  if (removalOf(removedBlocks(config, dialect), configResourceOf(holder.address), dialect) !== undefined) return false;
+  if (deletedModuleOf(holder) !== undefined) return true;
+  const name = blockName(holder);
+  return plan.changes.filter((change) => blockName(change) === name).length === sharedCount;
+}
+
+/**
+ * The outermost module around an object that is no longer called. A copied module also shares objects for which there is
+ * no proof, such as the policy of a bucket, so the advice keeps all of it.
+ */
+function deletedModuleOf({ root, address }: Holder): string | undefined {
+  const names = moduleOf(address.module);
+  const paths = names.map((_, index) => names.slice(0, index + 1));
+  const deleted = paths.find((path) => moduleAt(root.config, path) === undefined);
+  return deleted && formatModule(deleted);
+}
+
+function blockName({ address }: Pick<Holder, "address">): string {
+  return formatConfigResource(configResourceOf(address));
+}
+
+/** The ID itself is never shown, because it may be a secret. */
+function described({ root, address, block }: Holder): string {
+  const name = `${formatAbsResourceInstance(address)}${root.name === undefined ? "" : ` of ${root.name}`}`;
+  return block === undefined ? name : `${name} (${block.range.filename} line ${block.range.start.line})`;
+}

@@ -1,0 +1,43 @@
+// Everything that an apply does beyond Terraform's is listed here.
+import type { Graph } from "@landform/dag";
+import type { DiagnosticList } from "@landform/diagnostics";
+import { applyScheduled } from "../additions/conditional/apply-conditional.js";
+import { connectConditional, hasConditionalChanges } from "../additions/conditional/connect-conditional.js";
+import { Schedule } from "../additions/conditional/schedule.js";
+import { settleDoubtedObjects, withDoubtsChecked } from "../additions/doubted-objects/doubted-objects.js";
+import { connectHeirs } from "../additions/name-waits/connect-heirs.js";
+import { walkWithRetry } from "../additions/retry/retry-deletions.js";
+import { checkSurvivors, withSuspectsRead } from "../additions/shared-objects/check-survivors.js";
+import type { OrderingSteps } from "../graph/apply-graph.js";
+import type { Vertex } from "../graph/vertex.js";
+import type { ApplyRun } from "../walk/apply/apply-run.js";
+import { applyVertex, type Executor } from "../walk/apply/apply-vertex.js";
+import type { Walk } from "../walk/walk.js";
+
+export const addedOrders: OrderingSteps = { connectConditional, connectHeirs };
+
+export interface ApplyAdditions {
+  /** `applyVertex`, with what is added around a step. */
+  readonly execute: Executor;
+  readonly walk: (walking: Walk<Vertex>) => Promise<void>;
+  /** Runs after the walk, while the providers are still available. */
+  readonly finish: () => Promise<void>;
+}
+
+export function createApplyAdditions(graph: Graph<Vertex>, run: ApplyRun, diags: DiagnosticList): ApplyAdditions {
+  const plain: Executor = (vertex) => applyVertex(vertex, run);
+  const checked = withDoubtsChecked(withSuspectsRead(plain, run), run);
+  const schedule = hasConditionalChanges(run.plan) ? new Schedule(graph, checked, run, diags) : undefined;
+  return {
+    execute: schedule === undefined ? checked : (vertex) => applyScheduled(vertex, schedule, run),
+    async walk(walking) {
+      const scheduled = { ...walking, run, holdsVerticesBack: schedule !== undefined };
+      await walkWithRetry(graph, { ...scheduled, onRecovery: () => schedule?.recover() }, diags);
+      await schedule?.close();
+    },
+    async finish() {
+      await settleDoubtedObjects(run, diags);
+      await checkSurvivors(run, diags);
+    },
+  };
+}
