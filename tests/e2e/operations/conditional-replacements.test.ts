@@ -81,6 +81,7 @@ it("refuses conditions of a later version, and applies a plan without any as it 
 it.for([
   ["", 0],
   ["conditional_replacements = false", 1],
+  ["exact = true", 1],
 ])("follows a landform.hcl in memory with %j", async ([settings, destroy]) => {
   const project = await open({ files: { "main.tf": configuration, "landform.hcl": settings } });
   onTestFinished(() => project.close());

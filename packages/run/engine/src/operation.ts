@@ -35,6 +35,8 @@ export interface OperationContext {
   readonly test?: TestSetting;
   readonly foreseeRead?: ForeseeRead;
   readonly otherStates?: OtherStates | undefined;
+  /** Make Terraform's changes, with its exit code: additions only warn, unless the request asks for them. */
+  readonly exact?: boolean | undefined;
   /** Only for an apply. */
   readonly guard?: ApplyGuard | undefined;
   /** The maximum number of concurrent provider operations. */
@@ -119,8 +121,10 @@ export interface PlanRequest {
   readonly invoke?: string;
   /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean;
-  /** With false, the apply makes every replacement that the plan shows. */
-  readonly conditionalReplacements?: boolean;
+  /** An earlier round of the same apply has been applied. */
+  readonly followsRound?: boolean | undefined;
+  /** With false, the apply makes every replacement that the plan shows. Defaults to true, unless the context is `exact`. */
+  readonly conditionalReplacements?: boolean | undefined;
   readonly backend: Plan["backend"];
   readonly generateConfigPath?: string;
   /** Called when everything has been walked, as far as there were no errors. */

@@ -38,6 +38,8 @@ export interface Plan {
   readonly unreadObjects?: number;
   /** Set by `-refresh=false`: no object was read. */
   readonly skippedRefresh?: boolean;
+  /** Made with `exact = true`: the apply's additions only warn. */
+  readonly exact?: boolean;
   /** An earlier round may have applied changes that would have ordered the destructions and creations of this plan. */
   readonly mayFollowRound?: boolean;
   /** Of a saved plan: the names of the policies that read an unknown value, which must also check its apply. */

@@ -92,6 +92,7 @@ export { discardedPlanDetail, discardSavedPlan, isDiscardedPlan } from "./plan/d
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges } from "./plan/hidden-keys.js";
+export { landformSwitch } from "./plan/landform-switch.js";
 export { otherPlanFileDetail } from "./plan/other-plan-files.js";
 export { placeOfRoot } from "./plan/place-of-root.js";
 export { planExplainer } from "./plan/plan-explainer.js";

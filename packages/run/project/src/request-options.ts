@@ -22,6 +22,8 @@ export interface PlanningOptions {
    * the setting in `landform.hcl`.
    */
   readonly rounds?: boolean | undefined;
+  /** For a caller that takes the rounds one by one: an earlier round has been applied. */
+  readonly followsRound?: boolean | undefined;
   /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean | undefined;
 }
@@ -167,6 +169,7 @@ const declarations: Declarations = {
       },
     ],
   },
+  followsRound: { type: "boolean", step: "plan", isRemote: false, flags: [] },
   allowDeferral: {
     type: "boolean",
     step: "plan",

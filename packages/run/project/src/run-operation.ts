@@ -108,6 +108,7 @@ export async function planProject(
   if (hasErrors(moves)) return { value: undefined, diagnostics: moves };
   project.log.info?.("backend/local: plan calling Plan");
   const hasRounds = await usesRounds(project, options);
+  const exact = await landformSwitch(project, "exact");
   const advising = mode === "refresh-only" ? project : withRoundsAdvice(project);
   const context = operationContext(hasRounds ? withDeferringProviders(project) : advising, options);
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
@@ -119,7 +120,7 @@ export async function planProject(
   };
   const state = translateProviders(project, withRecordedMarks(priorState, project));
   const { value, diagnostics } = await plan(
-    { ...context, functionAccess: access, ...(options.foreseeRead && { foreseeRead: options.foreseeRead }) },
+    { ...context, exact, functionAccess: access, ...(options.foreseeRead && { foreseeRead: options.foreseeRead }) },
     {
       mode,
       priorState: state,
@@ -129,7 +130,8 @@ export async function planProject(
       targets: options.targets ?? [],
       excludes: options.excludes ?? [],
       forceReplace: options.replace ?? options.forceReplace ?? [],
-      conditionalReplacements: (await landformSwitch(project, "conditionalReplacements")) ?? true,
+      conditionalReplacements: await landformSwitch(project, "conditionalReplacements"),
+      followsRound: options.followsRound,
       backend: await backendInPlan(project),
       ...(options.invoke !== undefined && { invoke: options.invoke }),
       ...(options.minimalRefresh === true && { minimalRefresh: true }),
@@ -206,7 +208,8 @@ async function applyAndSave(
   if (hasErrors(policies.diagnostics)) return unchanged(session, policies.diagnostics);
   // The settings of a provider may depend on a deferred change, and then stay unknown during the apply.
   const applying = planned.deferred.length > 0 ? withDeferringProviders(project) : project;
-  const context = { ...operationContext(applying, options), guard: policies.value };
+  const exact = await landformSwitch(project, "exact");
+  const context = { ...operationContext(applying, options), exact, guard: policies.value };
   const result = await apply(withTimeouts(context, timeouts), {
     plan: planned,
     variables: options.variables,

@@ -136,12 +136,13 @@ function planSettings({ signal, task }: Job, options: RunOptions): PlanSettings 
     needsTextLog: _text,
     isToolOpen: _open,
     mayChangeTool: _may,
-    round: _round,
+    round,
     targets,
     ...planning
   } = rest;
   const { parallelism, limits } = task.cliArguments;
-  return { ...planning, signal, parallelism, limits, targets: targets.length > 0 ? targets : undefined };
+  const followsRound = round?.previousRunId !== undefined;
+  return { ...planning, followsRound, signal, parallelism, limits, targets: targets.length > 0 ? targets : undefined };
 }
 
 /** Plan what is left, and apply it if the approval covers it and no outcome is unknown. */

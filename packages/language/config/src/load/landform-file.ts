@@ -33,6 +33,8 @@ export interface LandformFile {
   readonly dialect?: { readonly name: string; readonly range: SourceRange };
   /** Not decoded yet, since only those of a root module count. */
   readonly lifecycleBlocks: readonly Block[];
+  /** With true, a run makes Terraform's changes, and landform's additions only warn. */
+  readonly exact?: boolean | undefined;
   /** With false, an apply makes every replacement that its plan shows. */
   readonly conditionalReplacements?: boolean | undefined;
   readonly reviewRules: readonly ReviewRule[];
@@ -52,6 +54,7 @@ const schema: BodySchema = {
     { name: "version" },
     { name: "dialect" },
     { name: "self_approval" },
+    { name: "exact" },
     { name: "rounds" },
     { name: "conditional_replacements" },
   ],
@@ -75,6 +78,7 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
   const lifecycleBlocks = blocks.filter(({ type }) => type === "lifecycle");
   const reviewRules = blocks.flatMap((block) => (block.type === "review" && decodeReviewRule(block, diags)) || []);
   const selfApproval = decodeSwitch(attributes.get("self_approval"), diags);
+  const exact = decodeSwitch(attributes.get("exact"), diags);
   const rounds = decodeSwitch(attributes.get("rounds"), diags);
   const conditionalReplacements = decodeSwitch(attributes.get("conditional_replacements"), diags);
   const lintBlocks = blocks.filter(({ type }) => type === "lint");
@@ -84,6 +88,7 @@ export function decodeLandformFile(bytes: Uint8Array, filename: string): WithDia
       lifecycleBlocks,
       reviewRules,
       selfApproval,
+      exact,
       rounds,
       conditionalReplacements,
       lintBlocks,

@@ -21,7 +21,7 @@ export interface AttemptOptions extends Pick<DependencyReads, "postponesLookups"
   readonly isPreview: boolean;
 }
 
-interface Attempt extends Pick<DependencyReads, "postponed"> {
+interface Attempt extends Pick<DependencyReads, "postponed" | "upstreams" | "postponesLookups"> {
   readonly result: RunResult;
   readonly diags: DiagnosticList;
 }
@@ -33,15 +33,27 @@ export async function attemptPlan<Own extends Attempt>(
 ): Promise<{ readonly attempt: Own; readonly awaited: readonly string[] }> {
   const attempt = await start({ postponesLookups: changing.length > 0, isPreview: blocking.length > 0 });
   const { plan } = attempt.result;
-  if (attempt.postponed.length === 0 || plan === undefined || plan.errored || !replacesObjects(plan))
-    return { attempt, awaited: blocking };
+  if (plan === undefined || plan.errored) return { attempt, awaited: blocking };
+  const awaited = [...new Set([...blocking, ...(changing.length > 0 ? changing : all)])];
+  if (attempt.postponed.length === 0 || !replacesObjects(plan))
+    return { attempt, awaited: needsAppliedOutputs(plan, attempt) ? awaited : blocking };
   // The replacements may only be caused by the deferred data sources being unknown, so the root waits for the next
   // round. Plan again with those data sources read now, for a better preview.
   const current = await start({ postponesLookups: false, isPreview: true });
   return {
     attempt: current.diags.hasErrors ? attempt : current,
-    awaited: [...new Set([...blocking, ...(changing.length > 0 ? changing : all)])],
+    awaited,
   };
+}
+
+/**
+ * Terraform plans a root after its dependencies are applied, when their outputs are known. So an exact plan waits as a whole,
+ * rather than replace or defer an object because of an unknown output.
+ */
+function needsAppliedOutputs(plan: ProjectPlan, attempt: Attempt): boolean {
+  if (plan.exact !== true) return false;
+  if (plan.deferred.length > 0) return mayReceiveUnknowns(attempt, true);
+  return replacesObjects(plan) && mayReceiveUnknowns({ upstreams: attempt.upstreams, postponesLookups: false }, false);
 }
 
 /** Whether a root's dependencies may give it unknown values. With a declared dependency, any changed output may. */

@@ -1,5 +1,6 @@
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import {
+  landformSwitch,
   noPolicies,
   type PlanningOptions,
   type Policies,
@@ -69,9 +70,6 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
   const merged = { ...run.options, ...own };
   const { mode = "normal" } = merged;
   const set = mode === "destroy" ? withoutProtectedUnits(all, run) : all;
-  // Allow deferral, so that a root can be planned with unknown outputs. A destroy reads only stored outputs, and needs
-  // none.
-  const allowDeferral = mode !== "destroy" || merged.allowDeferral;
   const selected = new Set(set.selected);
   const planning: Planning = {
     mode,
@@ -109,9 +107,14 @@ export async function planRoots(all: SelectedRoots, options: PlanRootsOptions, r
         const planned = await planRoot(ready, before, { ...manner, run: own });
         return saver?.save(ready, { ...planned, dependsOn, transfer }) ?? planned;
       };
+      const followsRound = applied.some((each) => each.name === name && each.content !== undefined);
       const addressed = {
         ...run,
-        options: optionsWithOwnAddresses(root, former ? destroying : { ...merged, allowDeferral }, applied),
+        options: optionsWithOwnAddresses(
+          root,
+          former ? destroying : { ...merged, ...(followsRound && { followsRound }) },
+          applied,
+        ),
       };
       if (failed === undefined && !run.signal.aborted) {
         run.onStage?.(name, "started");
@@ -294,9 +297,8 @@ async function startRun(
   const links = crossRootVariableLinks(root, upstreams);
   const foresight: DependencyReads = { upstreams, postponesLookups, links, postponed: [] };
   const linked = withCrossRootSecretsMasked(root.project, links);
-  const project = mayReceiveUnknowns(foresight, root.settings.dependsOn.length > 0)
-    ? withDeferringProviders(linked)
-    : linked;
+  const receivesUnknowns = mayReceiveUnknowns(foresight, root.settings.dependsOn.length > 0);
+  const project = receivesUnknowns ? withDeferringProviders(linked) : linked;
   const diags = new DiagnosticList();
   const findings = new DiagnosticList();
   const isDestroy = mode === "destroy";
@@ -304,11 +306,14 @@ async function startRun(
   const isPlanned = suppliesPlannedOutputs({ mode, selected });
   const variables = inputsWithDependencyOutputs(root, upstreams, { isPlanned, mayBeMissing: isDestroy }, diags);
   const foreseeRead = createRemoteStateHook(root, set, foresight, diags);
+  // A destroy reads only stored outputs. An exact root defers only because of other roots.
+  const defers = !isDestroy && (receivesUnknowns || (await landformSwitch(project, "exact")) !== true);
+  const options = { ...run.options, ...(defers && { allowDeferral: true }) };
   const result: RunResult = diags.hasErrors
     ? { kind: "failed" }
     : await runPlan(
         {
-          ...rootSettings(root.name, run),
+          ...rootSettings(root.name, { ...run, options }),
           ...moves.requestOf(root.name, project),
           goal: "plan",
           project,

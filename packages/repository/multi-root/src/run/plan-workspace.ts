@@ -220,5 +220,5 @@ async function startRun(
       },
     },
   );
-  return { postponed: foresight.postponed, project, result, diags, heldCalls };
+  return { ...foresight, project, result, diags, heldCalls };
 }

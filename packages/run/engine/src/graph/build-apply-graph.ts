@@ -17,10 +17,12 @@ import { parseSelection } from "./selection.js";
 import { buildSharedGraph } from "./shared-graphs.js";
 import { disconnectImports } from "./transforms/disconnect-imports.js";
 import { keepSelected } from "./transforms/keep-selected.js";
-import type { Vertex } from "./vertex.js";
+import type { ConfigVertex, Vertex } from "./vertex.js";
 
 export interface BuiltApplyGraph {
   readonly graph: Graph<Vertex>;
+  /** The vertices of the selected configuration, including the providers that no change needs. */
+  readonly configVertices: readonly ConfigVertex[];
   readonly facts: ApplyGraphInput["facts"];
   readonly input: ConfigGraphInput;
   readonly instanceActions: InstanceActions;
@@ -54,5 +56,7 @@ export function buildApplyGraph(
   const facts = resourceFacts(whole, input, { countsOrphans: false, rules: plan.lifecycleRules });
   const graph =
     selected && buildGraph(applyGraph(selected, further), { config, schemas, dialect, plan, facts }, diags, log);
-  return graph && { graph, facts, input, instanceActions: indexInstanceActions(whole.vertices, plan.invocations) };
+  if (selected === undefined || graph === undefined) return undefined;
+  const instanceActions = indexInstanceActions(whole.vertices, plan.invocations);
+  return { graph, configVertices: selected.vertices, facts, input, instanceActions };
 }

@@ -1,20 +1,28 @@
 // Everything that an apply does beyond Terraform's is listed here.
-import type { Graph } from "@landform/dag";
+
 import type { DiagnosticList } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
 import { applyScheduled } from "../additions/conditional/apply-conditional.js";
 import { connectConditional, hasConditionalChanges } from "../additions/conditional/connect-conditional.js";
 import { Schedule } from "../additions/conditional/schedule.js";
+import { checkStandIns } from "../additions/conditional/stand-ins.js";
 import { settleDoubtedObjects, withDoubtsChecked } from "../additions/doubted-objects/doubted-objects.js";
+import { prepareLostObjectsCheck } from "../additions/lost-objects/check-lost-objects.js";
 import { connectHeirs } from "../additions/name-waits/connect-heirs.js";
 import { walkWithRetry } from "../additions/retry/retry-deletions.js";
 import { checkSurvivors, withSuspectsRead } from "../additions/shared-objects/check-survivors.js";
 import type { OrderingSteps } from "../graph/apply-graph.js";
+import type { BuiltApplyGraph } from "../graph/build-apply-graph.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, type Executor } from "../walk/apply/apply-vertex.js";
 import type { Walk } from "../walk/walk.js";
 
-export const addedOrders: OrderingSteps = { connectConditional, connectHeirs };
+export function addedOrders({ exact, mayFollowRound }: Plan): OrderingSteps {
+  // After a round, the waits restore an order that one apply would have had.
+  const waitsForNames = exact !== true || mayFollowRound === true;
+  return { connectConditional, ...(waitsForNames && { connectHeirs }) };
+}
 
 export interface ApplyAdditions {
   /** `applyVertex`, with what is added around a step. */
@@ -24,10 +32,15 @@ export interface ApplyAdditions {
   readonly finish: () => Promise<void>;
 }
 
-export function createApplyAdditions(graph: Graph<Vertex>, run: ApplyRun, diags: DiagnosticList): ApplyAdditions {
+export function createApplyAdditions(
+  { graph, configVertices }: BuiltApplyGraph,
+  run: ApplyRun,
+  diags: DiagnosticList,
+): ApplyAdditions {
   const plain: Executor = (vertex) => applyVertex(vertex, run);
   const checked = withDoubtsChecked(withSuspectsRead(plain, run), run);
   const schedule = hasConditionalChanges(run.plan) ? new Schedule(graph, checked, run, diags) : undefined;
+  const checkLostObjects = prepareLostObjectsCheck(configVertices, run);
   return {
     execute: schedule === undefined ? checked : (vertex) => applyScheduled(vertex, schedule, run),
     async walk(walking) {
@@ -38,6 +51,8 @@ export function createApplyAdditions(graph: Graph<Vertex>, run: ApplyRun, diags:
     async finish() {
       await settleDoubtedObjects(run, diags);
       await checkSurvivors(run, diags);
+      await checkStandIns(schedule?.standIns ?? [], run, diags);
+      await checkLostObjects?.(diags);
     },
   };
 }

@@ -57,7 +57,8 @@ interface Applying {
 
 async function applyTo(working: WorkingState, applying: Applying, diags: DiagnosticList): Promise<void> {
   const { context, request, providers, start } = applying;
-  const { plan } = request;
+  // The setting also counts for a plan that another tool has saved.
+  const plan = context.exact === true && request.plan.exact !== true ? { ...request.plan, exact: true } : request.plan;
   if (plan.errored) {
     const detail = "Planning ended with an error, or a policy denied this plan. Fix that and create a new plan.";
     diags.add(errorAt(undefined, "Cannot apply incomplete plan", detail));
@@ -67,7 +68,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (diags.hasErrors) return;
   const schemas = await loadSchemas(context, start, providers, diags);
   if (diags.hasErrors) return;
-  const built = buildApplyGraph(context, plan, schemas, diags, addedOrders);
+  const built = buildApplyGraph(context, plan, schemas, diags, addedOrders(plan));
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect } = input;
@@ -129,7 +130,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
   reportGeneratedImports(plan, context);
-  const { execute, walk, finish } = createApplyAdditions(graph, run, diags);
+  const { execute, walk, finish } = createApplyAdditions(built, run, diags);
   await walk({
     name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
     releasesProviders: request.inspect === undefined,

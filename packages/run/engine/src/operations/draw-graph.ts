@@ -63,7 +63,7 @@ function drawn(
   if (operation === "plan-destroy") return drawDestroyPlanGraph(mirrored, drawing);
   if (plan === undefined) return drawApplyGraph(mirrored, drawing);
   const facts = resourceFacts(mirrored, input, { countsOrphans: false, rules: plan.lifecycleRules });
-  const graph = buildGraph(applyGraph(mirrored, addedOrders), { ...input, plan, facts }, diags);
+  const graph = buildGraph(applyGraph(mirrored, addedOrders(plan)), { ...input, plan, facts }, diags);
   if (graph === undefined) return undefined;
   return plan.mode === "destroy" ? drawDestroyGraph(graph, drawing) : drawApplyGraph(graph, drawing);
 }

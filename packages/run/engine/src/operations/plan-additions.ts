@@ -3,7 +3,7 @@ import type { Graph } from "@landform/dag";
 import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { conditionalReplacements } from "../additions/conditional/conditional-replacements.js";
-import { markDoubtedObjects } from "../additions/doubted-objects/find-doubted-objects.js";
+import { doubtWarning, markDoubtedObjects } from "../additions/doubted-objects/find-doubted-objects.js";
 import { cutRound } from "../additions/rounds/cut-round.js";
 import { providerFacts } from "../additions/shared-objects/provider-facts.js";
 import { sharedObjectProblems } from "../additions/shared-objects/report-collisions.js";
@@ -20,11 +20,15 @@ export async function amendResults(
   request: PlanRequest,
   diags: DiagnosticList,
 ): Promise<void> {
-  const { results } = run;
-  const { mode } = request;
+  const {
+    results,
+    context: { exact = false },
+  } = run;
+  const { mode, conditionalReplacements: maySkip = !exact } = request;
   if (mode === "normal" && !diags.hasErrors && results.deferred.length > 0) await cutRound(graph, run, diags);
-  markDoubtedObjects(results, mode);
-  if (mode !== "normal" || request.conditionalReplacements === false) return;
+  if (exact) diags.addAll(doubtWarning(results));
+  else markDoubtedObjects(results, mode);
+  if (mode !== "normal" || !maySkip) return;
   const replacements = conditionalReplacements(graph.vertices, run);
   if (replacements.size > 0) results.markConditional("valuesChange", (each) => replacements.has(each));
 }

@@ -5,6 +5,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from
 import { hasFeature } from "@landform/dialect";
 import { type Plan, restoreObjects } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
+import { doubtWarning } from "../additions/doubted-objects/find-doubted-objects.js";
 import { type PlanAttempt, planRound } from "../additions/rounds/plan-round.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
@@ -292,6 +293,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   // No later apply would destroy what a provider with unknown settings has missed, because those settings go too.
   if (refreshed !== undefined && refreshed.doubtedObjects.length > 0)
     restoreObjects(refreshed.refreshed, refreshed.doubtedObjects, refreshed.previousRun.snapshot());
+  if (refreshed !== undefined && context.exact === true) diags.addAll(doubtWarning(refreshed));
   if (refreshed !== undefined && request.allowDeferral === true) keepStoredReads(refreshed);
   const state = refreshed?.refreshed.snapshot() ?? moves.state;
   const { config, dialect } = context;

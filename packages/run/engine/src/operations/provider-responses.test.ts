@@ -2,8 +2,9 @@ import { objectValue, stringValue } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { attr, createProvider, defineProvider, defineResource } from "@landform/provider-sdk";
 import { expect, it } from "vitest";
-import { applied, contextFor, planRequest } from "../testing/engine-fixture.js";
-import { TestCloud } from "../testing/test-provider.js";
+import { applied, contextFor, formatState, planRequest } from "../testing/engine-fixture.js";
+import { TestCloud, testProvider } from "../testing/test-provider.js";
+import { apply } from "./apply.js";
 import { plan } from "./plan.js";
 
 const object = 'resource "test_object" "a" { name = "stored" }';
@@ -48,4 +49,21 @@ it.each([
   const { diagnostics } = await plan(context, { ...planRequest, priorState });
   expect(diagnostics[0]).toMatchObject({ severity: "error", summary });
   expect(JSON.stringify(diagnostics)).not.toContain("leaked");
+});
+
+it("keeps an object in the state if its destruction fails and returns null", async () => {
+  const cloud = new TestCloud();
+  const { state: priorState } = await applied(object, { cloud });
+  const provider = await testProvider(cloud)();
+  provider.applyResourceChange = async ({ plannedState }) => ({
+    newState: plannedState,
+    private: new Uint8Array(),
+    diagnostics: [{ severity: "error", summary: "Access denied", detail: "" }],
+  });
+  const context = await contextFor({ "main.tf": "" }, cloud);
+  const { value } = await plan(context, { ...planRequest, priorState });
+  const failing = { ...context, providers: { get: () => async () => provider } };
+  const { state, diagnostics } = await apply(failing, { plan: value, variables: new Map() });
+  expect(diagnostics).toMatchObject([{ summary: "Access denied" }]);
+  expect(formatState(state)).toBe(formatState(priorState));
 });

@@ -64,6 +64,7 @@ export interface PlannedRound {
 export class RoundProject {
   readonly cloud = new TestCloud();
   state: State = emptyState;
+  #followsRound = false;
   readonly #history: History;
 
   constructor(history: History) {
@@ -81,11 +82,18 @@ export class RoundProject {
     invariant(!hasErrors(planned.diagnostics), formatDiagnostics(planned.diagnostics));
     const { state, diagnostics } = await apply(context, { plan: planned.plan, variables: new Map() });
     this.state = state;
+    this.#followsRound = planned.plan.deferred.length > 0;
     return [...planned.diagnostics, ...diagnostics];
   }
 
   async #plan(context: OperationContext, { variables = new Map() }: RoundOptions): Promise<PlannedRound> {
-    const request = { ...planRequest, priorState: this.state, variables, allowDeferral: true };
+    const request = {
+      ...planRequest,
+      priorState: this.state,
+      variables,
+      allowDeferral: true,
+      followsRound: this.#followsRound,
+    };
     const { value, diagnostics } = await plan(context, request);
     invariant(value !== undefined, formatDiagnostics(diagnostics));
     const now = value.changes

@@ -5,7 +5,7 @@ import type { ArchiveEntry } from "./archive.js";
 /** What a plan says beyond Terraform's format. An apply is right without it, and the other tools ignore the entry that holds it. */
 export type PlanNotes = Pick<
   Plan,
-  "unreadObjects" | "skippedRefresh" | "mayFollowRound" | "variableSources" | "confirmedChecks"
+  "exact" | "unreadObjects" | "skippedRefresh" | "mayFollowRound" | "variableSources" | "confirmedChecks"
 >;
 
 const name = "landform.json";
@@ -13,6 +13,7 @@ const version = 1;
 
 /** No entry if there is nothing to note. */
 export function notesEntries({
+  exact,
   unreadObjects,
   skippedRefresh,
   mayFollowRound,
@@ -20,6 +21,7 @@ export function notesEntries({
   confirmedChecks,
 }: PlanNotes): readonly ArchiveEntry[] {
   const notes = {
+    exact,
     unread_objects: unreadObjects,
     may_follow_round: mayFollowRound,
     skipped_refresh: skippedRefresh,
@@ -43,6 +45,7 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
     ...(sources.length > 0 && { variableSources: new Map(sources) }),
     ...("unread_objects" in notes &&
       typeof notes.unread_objects === "number" && { unreadObjects: notes.unread_objects }),
+    ...("exact" in notes && notes.exact === true && { exact: true }),
     ...("may_follow_round" in notes && notes.may_follow_round === true && { mayFollowRound: true }),
     ...("skipped_refresh" in notes && notes.skipped_refresh === true && { skippedRefresh: true }),
     ...("confirmed_checks" in notes &&

@@ -40,6 +40,7 @@ export interface StoredPlan {
   readonly lifecycleRules?: readonly LifecycleRule[];
   readonly unreadObjects?: number;
   readonly skippedRefresh?: boolean;
+  readonly exact?: boolean;
   readonly mayFollowRound?: boolean;
   readonly pendingPolicies?: readonly string[];
   readonly confirmedChecks?: readonly string[];

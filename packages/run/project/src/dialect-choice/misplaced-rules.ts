@@ -1,12 +1,12 @@
 import path from "node:path";
 import { decodeLandformFile, landformFileName, misnamedLandformFiles, selectFiles } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Project } from "../project.js";
 import { attempt, directoriesUpwards, namesIn, readIfPresent } from "./evidence-files.js";
 
 /**
  * A `landform.hcl` above the root module sets its dialect, so its rules would seem to apply too. They are an error, unless
- * that directory is a root module itself.
+ * that directory is a root module itself. So is any mistake in such a file, which would leave its settings ignored.
  */
 export function misplacedRules({ directory, env, dialect }: Project): readonly Diagnostic[] {
   return directoriesUpwards(directory, env).flatMap((parent, depth): readonly Diagnostic[] => {
@@ -14,7 +14,10 @@ export function misplacedRules({ directory, env, dialect }: Project): readonly D
     const misnamed = misnamedLandformFiles(namesIn(parent), "../".repeat(depth));
     if (misnamed.length > 0) return misnamed;
     const bytes = attempt(() => readIfPresent(path.join(parent, landformFileName)));
-    if (bytes === undefined || ruleTexts(bytes).length === 0) return [];
+    if (bytes === undefined) return [];
+    const { value, diagnostics } = decodeLandformFile(bytes, `${"../".repeat(depth)}${landformFileName}`);
+    if (hasErrors(diagnostics)) return diagnostics;
+    if (value.lifecycleBlocks.length === 0) return [];
     const { primary, programs } = selectFiles(namesIn(parent), dialect);
     // A Terragrunt unit runs in a copy below its own directory.
     const own = attempt(() => readIfPresent(path.join(directory, landformFileName)));

@@ -7,7 +7,7 @@ import type { Project } from "../project.js";
 /** A setting of the nearest `landform.hcl` that has it, in the root module or above. */
 export async function landformSwitch(
   { directory, env, files }: Project,
-  name: "conditionalReplacements" | "rounds",
+  name: "conditionalReplacements" | "exact" | "rounds",
 ): Promise<boolean | undefined> {
   const settingIn = (bytes: Uint8Array | undefined) => bytes && decodeLandformFile(bytes, landformFileName).value[name];
   // The root module's own files may be in memory.

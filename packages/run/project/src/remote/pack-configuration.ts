@@ -31,17 +31,18 @@ export function uploadRoot(directory: string, workingDirectory: string): string 
 
 /**
  * A gzipped tar file of `directory`, without what `.terraformignore` excludes. A link to something inside it stays a link,
- * and any other is replaced by its target. It is an error if the file named `needed` is left out.
+ * and any other is replaced by its target. It is an error if the file named `needed` is left out, unless its `content` is given.
  */
 export async function packConfiguration(
   directory: string,
   signal: AbortSignal,
   needed?: string,
+  content?: Buffer,
 ): Promise<WithDiagnostics<Uint8Array | undefined>> {
   const { default: tar } = await import("tar-stream");
   const archive = tar.pack();
   const packed = buffer(archive.pipe(createGzip()));
-  let isComplete = needed === undefined;
+  let isComplete = needed === undefined || content !== undefined;
   try {
     const root = await realpath(directory);
     for await (const { name, file, info, linkTarget } of entriesIn({ root, rules: await readRules(root) }, "", [
@@ -49,11 +50,13 @@ export async function packConfiguration(
     ])) {
       if (signal.aborted) return failed("The command was interrupted.");
       isComplete ||= name === needed;
+      if (name === needed && content !== undefined) continue;
       const header = { name, mode: info.mode & 0o777, mtime: info.mtime };
       if (linkTarget !== undefined) archive.entry({ ...header, type: "symlink", linkname: linkTarget });
       else if (info.isDirectory()) archive.entry({ ...header, type: "directory" });
       else await addFile(archive, header, await readFile(file));
     }
+    if (needed !== undefined && content !== undefined) await addFile(archive, { name: needed, mode: 0o644 }, content);
   } catch (error) {
     if (error instanceof SyntaxError) return failed(`.terraformignore has an invalid pattern: ${error.message}.`);
     if (codeOf(error) === "") throw error;

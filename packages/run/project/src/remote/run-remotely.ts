@@ -23,6 +23,7 @@ import type { VariableOption } from "../variable-option.js";
 import { packConfiguration, uploadRoot } from "./pack-configuration.js";
 import { decodeRedactedPlan, type RedactedPlan } from "./redacted-plan.js";
 import { runVariables } from "./remote-variables.js";
+import { uploadedSettings } from "./uploaded-settings.js";
 
 export interface RemoteRunOptions extends Pick<PlanningOptions, keyof RemoteOptions>, RunControl {
   /** @deprecated Use `replace`. */
@@ -95,12 +96,10 @@ async function prepareRequest(
   const root = uploadRoot(project.directory, String(workspace.resource.attributes["working-directory"] ?? ""));
   options.onUpload(diags.items, root === path.resolve(project.directory) ? undefined : root);
   const hasRules = project.root.module.lifecycleRules !== undefined;
-  const needed = hasRules ? path.relative(root, path.resolve(project.directory, landformFileName)) : undefined;
-  const { value: archive, diagnostics } = await packConfiguration(
-    root,
-    options.signal,
-    needed?.replaceAll(path.sep, "/"),
-  );
+  const name = path.relative(root, path.resolve(project.directory, landformFileName)).replaceAll(path.sep, "/");
+  const content = await uploadedSettings(project);
+  const needed = hasRules || content !== undefined ? name : undefined;
+  const { value: archive, diagnostics } = await packConfiguration(root, options.signal, needed, content);
   const purpose = options.applies ? "apply" : planPath === undefined ? "plan" : "save";
   const generatesConfig = generateConfigPath !== undefined;
   const { mode = "normal", refresh = true, targets = [], replace = options.forceReplace ?? [] } = options;

@@ -51,7 +51,7 @@ function nextRequest(request: PlanRequest, { plan }: AppliedRun): PlanRequest {
   const { options, state } = request;
   return {
     ...request,
-    options: { ...options, replace: addressesLeftToReplace(options.replace ?? [], plan) },
+    options: { ...options, followsRound: true, replace: addressesLeftToReplace(options.replace ?? [], plan) },
     // The next round reads what this one has written, and keeps the backup of the state before the command.
     state: { ...state, statePath: state.stateOutPath ?? state.statePath, backupPath: "-" },
   };

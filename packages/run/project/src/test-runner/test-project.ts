@@ -7,6 +7,7 @@ import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import { joinablePath, type ProcessEnvironment } from "@landform/system";
 import { collectInputs } from "../inputs/collect-inputs.js";
+import { landformSwitch } from "../plan/landform-switch.js";
 import type { Project } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
 import { operationContext, type RunOptions } from "../run-operation.js";
@@ -100,8 +101,9 @@ export async function testProject(
   const givenTo = (name: string) =>
     isEverywhere || name.startsWith(`${cleanPath(joinablePath(testDirectory))}/`) ? inBoth : own.value;
   let saving = Promise.resolve<readonly Diagnostic[]>([]);
+  const context = { ...operationContext(project, options), exact: await landformSwitch(project, "exact") };
   const run = (): Promise<TestSuiteResult> =>
-    test(operationContext(project, options), {
+    test(context, {
       files,
       modules,
       givenTo,

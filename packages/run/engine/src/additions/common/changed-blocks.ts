@@ -1,7 +1,7 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import type { Path } from "@landform/cty";
 import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
-import type { ResourceInstanceChange } from "@landform/plan";
+import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import type { ConfigVertex, ResourceVertex } from "../../graph/vertex.js";
@@ -21,6 +21,8 @@ export class ChangedBlocks {
   readonly changes: readonly ResourceInstanceChange[];
   readonly sources: ValueSources;
   readonly #input: Input;
+  readonly #all: readonly ResourceInstanceChange[];
+  #byPlace: ReadonlyMap<string, ResourceInstanceChange> | undefined;
   readonly #blocks: ReadonlyMap<string, ResourceVertex>;
   readonly #changes = new Map<string, ResourceInstanceChange[]>();
   readonly #changesByType: ReadonlyMap<string, readonly ResourceInstanceChange[]>;
@@ -36,6 +38,7 @@ export class ChangedBlocks {
     this.changes = changes.filter(({ change }) => change.action !== "no-op");
     this.sources = new ValueSources(vertices, input);
     this.#input = input;
+    this.#all = changes;
     this.#changesByType = groupBy(this.changes, typeOf);
     this.#blocks = new Map([...input.facts.keys()].map((vertex) => [formatConfigResource(vertex.address), vertex]));
     for (const change of this.changes) addToGroup(this.#changes, blockNameOf(change), change);
@@ -48,6 +51,16 @@ export class ChangedBlocks {
   /** `block` is named by `formatConfigResource`, as are the results of `dependenciesOf`. */
   changesOf(block: string): readonly ResourceInstanceChange[] {
     return this.#changes.get(block) ?? [];
+  }
+
+  /** The instance of `block` that has the keys of `change`, and so is most likely the one that it reads. */
+  counterpartOf(change: ResourceInstanceChange, block: string): ResourceInstanceChange | undefined {
+    this.#byPlace ??= new Map(
+      this.#all
+        .filter(({ deposedKey }) => deposedKey === undefined)
+        .map((each) => [`${blockNameOf(each)} ${keysOf(each)}`, each]),
+    );
+    return this.#byPlace.get(`${block} ${keysOf(change)}`);
   }
 
   /** Includes `change` itself. */
@@ -91,6 +104,26 @@ export class ChangedBlocks {
     return block === undefined ? [] : this.#elementSources(block);
   }
 
+  /** The blocks in `sources`, and those whose values they pass on, as a lookup does with the name of a new object. */
+  behind(sources: readonly Sources[]): readonly ResourceVertex[] {
+    return [...new Set(blocksIn(this.withPassedOn(sources)))];
+  }
+
+  /** `sources`, and the sources of the reads and updates among them. */
+  withPassedOn(sources: readonly Sources[]): readonly Sources[] {
+    const found = new Set(sources);
+    const blocks = new Set(blocksIn(sources));
+    // Iterating over the set also visits the blocks that are added meanwhile.
+    for (const block of blocks) {
+      const [first] = this.changesOf(formatConfigResource(block.address));
+      if (first === undefined || isReplace(first.change.action)) continue;
+      const passed = this.allSourcesOf(first);
+      for (const source of passed) found.add(source);
+      for (const other of blocksIn(passed)) blocks.add(other);
+    }
+    return [...found];
+  }
+
   inputsOf(change: ResourceInstanceChange): BlockInputs | undefined {
     const block = this.blockOf(change);
     return block && this.#inputs(block);
@@ -109,6 +142,11 @@ export function argumentsAt(paths: readonly Path[]): readonly string[] {
 
 export function blocksIn(sources: readonly Sources[]): readonly ResourceVertex[] {
   return sources.flatMap(({ attributes }) => [...attributes.keys()]);
+}
+
+/** The keys of an instance and of its modules. */
+function keysOf({ address }: ResourceInstanceChange): string {
+  return JSON.stringify([...address.module, address].flatMap(({ key }) => key ?? []));
 }
 
 const noSchema: BlockSchema = { attributes: new Map(), blockTypes: new Map() };

@@ -1,6 +1,8 @@
 import {
+  asNumber,
   asString,
   attributeStep,
+  formatNumber,
   formatPath,
   type Path,
   type Value,
@@ -19,12 +21,21 @@ export interface ArgumentText {
 
 /** The known strings in an object's arguments. Maps are left out, because tags and labels identify nothing. */
 export function argumentTexts(object: Value, schema: BlockSchema): readonly ArgumentText[] {
+  return argumentsAs(textOf, object, schema);
+}
+
+/** The same with numbers, since a port or a priority can be unique too. */
+export function argumentScalars(object: Value, schema: BlockSchema): readonly ArgumentText[] {
+  return argumentsAs(scalarOf, object, schema);
+}
+
+function argumentsAs(format: typeof textOf, object: Value, schema: BlockSchema): readonly ArgumentText[] {
   const texts: ArgumentText[] = [];
   walkValue(unmarked(object), (path, value) => {
     const attribute = attributeAtPath(schema, path);
     const isResult = attribute !== undefined && attribute.required !== true && attribute.optional !== true;
     if (isResult || formatPath(path) === ".id" || value.type.kind === "map") return false;
-    const text = textOf(value);
+    const text = format(value);
     if (text !== undefined && text !== "") texts.push({ path, text });
     return true;
   });
@@ -40,6 +51,21 @@ export function namesOf(object: Value, schema: BlockSchema): readonly ArgumentTe
   return argumentTexts(object, schema).filter(
     ({ path, text }) => nameArguments.includes(formatPath(path)) || ids.some((id) => id.endsWith(delimited(text))),
   );
+}
+
+/** Providers take these from their own settings by default, and often leave them out of an ID. */
+const placeArguments = [".namespace", ".region", ".project"];
+
+/**
+ * The other arguments that say where a name is unique, such as the database of a schema. An ID that has the name has those
+ * too. Beside a generated ID, any argument may be one.
+ */
+export function scopeOf(object: Value, schema: BlockSchema): readonly ArgumentText[] {
+  const names = namesOf(object, schema);
+  const namePaths = names.map(({ path }) => formatPath(path));
+  const others = argumentTexts(object, schema).filter(({ path }) => !namePaths.includes(formatPath(path)));
+  if (!names.some(({ text }) => isInId(object, text))) return others;
+  return others.filter(({ path, text }) => isInId(object, text) || placeArguments.includes(formatPath(path)));
 }
 
 /** Whether the ID of `object` is only its arguments in `config`, joined. A service cannot have two such objects. */
@@ -69,7 +95,7 @@ export function isInId(object: Value, text: string): boolean {
 
 /** Whether `values` are known to have another text in that place. */
 export function isChangedIn(values: Value, { path, text }: ArgumentText): boolean {
-  return (textOf(valueAt(unmarked(values), path)) ?? text) !== text;
+  return (scalarOf(valueAt(unmarked(values), path)) ?? text) !== text;
 }
 
 /** Undefined if an unknown value decides. */
@@ -87,6 +113,10 @@ export const unmarked = memoize((value: Value): Value => withoutMarksDeep(value)
 
 export function textOf(value: Value | undefined): string | undefined {
   return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
+}
+
+export function scalarOf(value: Value | undefined): string | undefined {
+  return value?.kind === "known" && value.type.kind === "number" ? formatNumber(asNumber(value)) : textOf(value);
 }
 
 function attributeText(object: Value, name: string): string | undefined {

@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import type { Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { DoubtedObject } from "@landform/plan";
+import type { DecodedObject } from "@landform/state";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { Effect } from "../../resource/findings.js";
 import { managerOf } from "../../resource/manager-of.js";
@@ -12,7 +12,7 @@ import { readAgain } from "./read-again.js";
 
 /** `removal` takes the object out of the state, if the caller records it. */
 type RemoteObject =
-  | { readonly kind: "exists"; readonly value: Value }
+  | { readonly kind: "exists"; readonly object: DecodedObject }
   | { readonly kind: "gone"; readonly removal: Effect };
 
 /** Read a stored object without changing the state. Undefined after an error, or if the provider's settings are unknown. */
@@ -32,7 +32,7 @@ export async function readRemote(
   const instance = { block, address, name: formatAbsResourceInstance(address) };
   const read = await block.limiter.run(async () => (run.isStopping() ? undefined : readAgain(instance, stored, diags)));
   if (read === undefined) return undefined;
-  if (read.object !== undefined) return { kind: "exists", value: read.object.value };
+  if (read.object !== undefined) return { kind: "exists", object: read.object };
   const key = deposedKey === undefined ? {} : { deposedKey };
   return {
     kind: "gone",

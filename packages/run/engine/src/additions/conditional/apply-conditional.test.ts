@@ -61,20 +61,20 @@ describe("an update in place of a replacement", () => {
 });
 
 describe("a step that a decision needs", () => {
-  test("starts at once if it reads or updates, and last if it creates", async () => {
+  test("starts at once if no old object is in its way", async () => {
     const lookup = 'data "test_data" "d" {\nname = "d"\ndepends_on = [test_object.u]\n}';
     const steps = added("n", "n") + updated("u") + lookup + updated("v", "data.test_data.d");
     const source = steps + object("a", zone, "depends_on = [test_object.n, test_object.v]");
     expect(await change(source)).toMatchObject({
-      log: "update site, update u, read d, update v, create n",
+      log: "update site, create n, update u, read d, update v",
       errors: [],
     });
   });
 
-  test("is the only one that overtakes a destruction", async () => {
+  test("overtakes a destruction, unlike another new object", async () => {
     const source = added("n", "n") + object("a", zone, "depends_on = [test_object.n]") + object("b", zone);
     const { log } = await change(source + added("other", "other"), { zone: "2" });
-    expect(log).toMatch(/create n, .*destroy a(, create (a|b|other)){3}$/);
+    expect(log).toMatch(/create n, .*destroy a, .*create other/);
   });
 
   test("may be a deletion", async () => {

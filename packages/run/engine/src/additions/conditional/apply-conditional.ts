@@ -13,6 +13,7 @@ import { decide } from "./decide.js";
 import type { InPlacePlan } from "./plan-in-place.js";
 import { isPostponed } from "./postponed-destructions.js";
 import type { Schedule } from "./schedule.js";
+import { withReplaceAdvice } from "./stand-ins.js";
 
 const skipped: Findings = { ...nothingFound, isSkipped: true };
 
@@ -53,10 +54,18 @@ async function keep(vertex: ApplyVertex, decided: InPlacePlan, schedule: Schedul
     outcome: action === "no-op" ? "keep" : "update",
   });
   if (action !== "no-op" && !(await mayUpdate(vertex, after, schedule))) return skipped;
-  const update = { ...change, change: { ...change.change, action: "update" } } as const;
-  const findings = await applyInstance({ kind: "apply", resource, change: update }, run, decided);
+  const update: ApplyVertex = {
+    kind: "apply",
+    resource,
+    change: { ...change, change: { ...change.change, action: "update" } },
+  };
+  const findings = await applyInstance(update, run, decided);
+  const standsIn = action !== "no-op";
+  if (hasErrors(findings.diagnostics))
+    return standsIn ? { ...findings, diagnostics: withReplaceAdvice(findings.diagnostics, vertex, run) } : findings;
+  if (standsIn) schedule.standIns.push({ ...update, change: { ...change, change: decided.plan.change } });
   // The update stands in for the destruction: it may free a value that a later step takes.
-  if (!hasErrors(findings.diagnostics)) schedule.postponed.decide(change, "keep");
+  schedule.postponed.decide(change, "keep");
   return findings;
 }
 
@@ -82,25 +91,30 @@ async function makeAsPlanned(vertex: ApplyVertex, schedule: Schedule, run: Apply
 /** This and the next two wait as long as the step must, and resolve to false if it is skipped. */
 async function mayStart(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
   if (schedule.postponed.isClear(vertex)) return true;
-  if (!schedule.isAwaited(vertex)) return schedule.waitForTurn(vertex);
+  if (!schedule.mayOvertake(vertex)) return schedule.waitForTurn(vertex);
   if (vertex.kind !== "apply") return true;
   const { action } = vertex.change.change;
   if (action !== "read" && action !== "update") return mayCreate(vertex, schedule, run);
   return action === "read" || mayUpdate(vertex, await finalValues(vertex, run), schedule);
 }
 
-async function mayUpdate(vertex: ApplyVertex, values: Value, schedule: Schedule): Promise<boolean> {
-  const obstacles = schedule.decisions.obstacles.ofUpdate(vertex.change, values);
-  return obstacles.length === 0 || schedule.waitForObstacles(vertex, async () => obstacles);
+function mayUpdate(vertex: ApplyVertex, values: Value, schedule: Schedule): Promise<boolean> {
+  const { change } = vertex;
+  const { obstacles } = schedule.decisions;
+  const inTheWay = obstacles.ofUpdate(change, values);
+  const isNeeded = schedule.isAwaited(vertex) || change.condition !== undefined;
+  const rivals = [...inTheWay, ...obstacles.rivalsOf(change, values)];
+  return schedule.waitForRivals(vertex, rivals, isNeeded ? () => inTheWay : undefined);
 }
 
-function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
+async function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
+  if (schedule.postponed.isClear(vertex) || !schedule.mayOvertake(vertex)) return schedule.waitForTurn(vertex);
   const { change } = vertex;
-  if (!schedule.isAwaited(vertex)) return schedule.waitForTurn(vertex);
-  return schedule.waitForObstacles(vertex, async () => [
-    change,
-    ...schedule.decisions.obstacles.ofCreation(change, await finalValues(vertex, run)),
-  ]);
+  const { obstacles } = schedule.decisions;
+  const values = await finalValues(vertex, run);
+  const inTheWay = () => [change, ...obstacles.ofCreation(change, values)];
+  const rivals = [change, ...obstacles.rivalsOf(change, values)];
+  return schedule.waitForRivals(vertex, rivals, schedule.isAwaited(vertex) ? inTheWay : undefined);
 }
 
 /** The planned object, with the configuration's present values in place of the unknown ones. */

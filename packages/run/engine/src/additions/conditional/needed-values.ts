@@ -1,8 +1,8 @@
 import { formatConfigResource } from "@landform/addrs";
-import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import type { ResourceInstanceChange } from "@landform/plan";
 import type { ResourceVertex } from "../../graph/vertex.js";
 import { valueAt } from "../../resource/value-at.js";
-import { argumentsAt, blocksIn, type ChangedBlocks } from "../common/changed-blocks.js";
+import { argumentsAt, type ChangedBlocks } from "../common/changed-blocks.js";
 import { equalAt, isChangedIn, isIdMadeOf, namesOf } from "../common/object-names.js";
 import type { Sources } from "../common/value-sources.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
@@ -18,14 +18,14 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
   const block = blocks.blockOf(planned);
   if (block === undefined) return [];
   if (mayCollideWithItself(planned, blocks)) return blocksInNameOf(planned, blocks);
-  const forcing = blocksBehind([...blocks.forcingSourcesOf(planned), ...blocks.elementSourcesOf(planned)], blocks);
+  const forcing = blocks.behind([...blocks.forcingSourcesOf(planned), ...blocks.elementSourcesOf(planned)]);
   if (hasSideEffects(block) && isForcedByArguments(planned) && mayStayEqual(planned, blocks)) return forcing;
   if (hasSideEffects(block) && planned.reason === "replace_by_triggers") {
     const triggers = blocks.sources.ofExpressions(block.module, block.config.lifecycle.replaceTriggeredBy);
-    return [...forcing, ...blocksBehind([triggers], blocks)];
+    return [...forcing, ...blocks.behind([triggers])];
   }
   const hasName = namesOf(planned.change.before, blocks.schemaOf(planned)).length > 0;
-  const naming = hasName ? blocksBehind(nameSourcesOf(planned, blocks), blocks) : forcing;
+  const naming = hasName ? blocks.behind(nameSourcesOf(planned, blocks)) : forcing;
   return forcing.filter((source) => {
     const [change] = blocks.changesOf(formatConfigResource(source.address));
     return naming.includes(source) && change !== undefined && blocks.schemaOf(change).attributes.has("keepers");
@@ -35,8 +35,8 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
 /** The blocks that may give a new object its name or its parent. Without a present object to compare, any argument may. */
 export function blocksInNameOf(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const isCompared = planned.change.action !== "create" && planned.reason !== "replace_because_tainted";
-  if (!isCompared) return blocksBehind(blocks.allSourcesOf(planned), blocks);
-  return blocksBehind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)], blocks);
+  if (!isCompared) return blocks.behind(blocks.allSourcesOf(planned));
+  return blocks.behind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)]);
 }
 
 /** The blocks from which an update takes a name that is not known yet. Names that shift are free only if those values are new. */
@@ -45,7 +45,7 @@ export function blocksInUnknownName(planned: ResourceInstanceChange, blocks: Cha
   const isUnknown = namesOf(before, blocks.schemaOf(planned)).some(
     ({ path }) => valueAt(after, path)?.kind === "unknown",
   );
-  return isUnknown ? blocksBehind(nameSourcesOf(planned, blocks), blocks) : [];
+  return isUnknown ? blocks.behind(nameSourcesOf(planned, blocks)) : [];
 }
 
 /** The ephemeral resources from which a new object gets a value that the present one cannot have. */
@@ -82,16 +82,4 @@ function nameSourcesOf(planned: ResourceInstanceChange, blocks: ChangedBlocks): 
     ...blocks.sourcesOf(planned, argumentsAt(names.map(({ path }) => path))),
     ...blocks.elementSourcesOf(planned),
   ];
-}
-
-/** Reads and updates pass values on, as a lookup does with the name of a new object. */
-function blocksBehind(sources: readonly Sources[], blocks: ChangedBlocks): readonly ResourceVertex[] {
-  const found = new Set(blocksIn(sources));
-  // Iterating over the set also visits the blocks that are added meanwhile.
-  for (const block of found) {
-    const [first] = blocks.changesOf(formatConfigResource(block.address));
-    if (first === undefined || isReplace(first.change.action)) continue;
-    for (const source of blocksIn(blocks.allSourcesOf(first))) found.add(source);
-  }
-  return [...found];
 }

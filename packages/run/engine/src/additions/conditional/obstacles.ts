@@ -1,19 +1,21 @@
 import type { Path, Value } from "@landform/cty";
+import { pathsEqual } from "@landform/cty";
 import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { valueAt } from "../../resource/value-at.js";
 import { argumentsAt, blockNameOf, type ChangedBlocks, typeOf } from "../common/changed-blocks.js";
 import {
   type ArgumentText,
+  argumentScalars,
   argumentTexts,
   delimited,
   equalAt,
   isChangedIn,
   isInId,
   namesOf,
-  textOf,
   unmarked,
 } from "../common/object-names.js";
+import { ChangedInputs } from "./changed-inputs.js";
 
 type Change = ResourceInstanceChange;
 
@@ -25,8 +27,8 @@ export class Obstacles {
   readonly #blocks: ChangedBlocks;
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
-  /** By each present text that forces the replacement. */
-  readonly #oldByForcingText = new Map<string | undefined, Change[]>();
+  readonly #inputs: ChangedInputs;
+  #oldByClaim: Map<string, Change[]> | undefined;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
   /** The arguments by which a provider may look for the object. */
@@ -41,22 +43,29 @@ export class Obstacles {
     this.#blocks = blocks;
     this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
     this.#oldByType = groupBy(this.#oldObjects, typeOf);
-    for (const old of this.#oldObjects) {
-      for (const path of old.requiredReplace)
-        addToGroup(this.#oldByForcingText, textOf(valueAt(unmarked(old.change.before), path)), old);
-    }
+    this.#inputs = new ChangedInputs(this.#oldObjects, blocks);
   }
 
   /** The old objects whose name or place the object of `change` takes. */
   ofCreation(change: Change, values: Value): readonly Change[] {
-    const takesPlaceOf = (old: Change): boolean => {
-      const isTaken = (path: Path): boolean => equalAt(path, old.change.before, values) === true;
-      const names = this.#namesOf(old).map(({ path }) => path);
-      if (!names.every(isTaken)) return false;
-      // What the old object surely passes on to its own successor cannot be unique.
-      return old.requiredReplace.some(isTaken) || names.some((path) => mayChangeAt(path, old));
-    };
-    return (this.#oldByType.get(typeOf(change)) ?? []).filter((old) => old !== change && takesPlaceOf(old));
+    return (this.#oldByType.get(typeOf(change)) ?? []).filter((old) => old !== change && this.#losesPlace(old, values));
+  }
+
+  /**
+   * The old objects of its type that may give up a value which `change` takes. The value may be unique, which is a reason
+   * to wait for their decision, but none to replace them.
+   */
+  rivalsOf(change: Change, values: Value): readonly Change[] {
+    const found = argumentScalars(values, this.#blocks.schemaOf(change)).flatMap((argument) => {
+      const { path } = argument;
+      const holders = this.#holdersOf(claimOf(change, argument));
+      const isNew = equalAt(path, change.change.before, values) !== true;
+      const isName = (old: Change): boolean => this.#namesOf(old).some((name) => pathsEqual(name.path, path));
+      const [first] = holders;
+      if (first !== undefined && isName(first)) return holders.filter((old) => this.#losesPlace(old, values));
+      return isNew ? holders : [];
+    });
+    return found.filter((old) => old !== change);
   }
 
   /**
@@ -64,14 +73,12 @@ export class Obstacles {
    * After the update, a provider might not find them any more.
    */
   ofUpdate(change: Change, values: Value): readonly Change[] {
-    const given = this.#textsOf(change).filter((text) => isChangedIn(values, text));
-    if (given.length === 0) return [];
     const names = this.#namesOf(change).filter((name) => isChangedIn(values, name));
     const mentioning = ({ text }: ArgumentText): readonly Change[] => {
       const wanted = delimited(text);
       return this.#oldObjects.filter((old) => this.#searchTextOf(old).includes(wanted));
     };
-    const affected = [...names.flatMap(mentioning), ...given.flatMap((text) => this.#forcedBy(change, text))];
+    const affected = [...names.flatMap(mentioning), ...this.#inputs.forcedBy(change, values)];
     const dependents = affected.filter((old) => this.#blocks.dependenciesOf(old).includes(blockNameOf(change)));
     return names.length === 0 ? dependents : [...dependents, ...this.ofCreation(change, values)];
   }
@@ -98,13 +105,32 @@ export class Obstacles {
     return this.#textsOf(old).some(({ path }) => isUpdatable(path, old));
   }
 
-  #forcedBy(source: Change, { path: [step, ...rest], text }: ArgumentText): readonly Change[] {
-    const block = this.#blocks.blockOf(source);
-    if (block === undefined || step?.kind !== "attribute" || rest.length > 0) return [];
-    return (this.#oldByForcingText.get(text) ?? []).filter((old) =>
-      this.#blocks.forcingSourcesOf(old).some(({ attributes }) => attributes.get(block)?.has(step.name)),
-    );
+  #losesPlace(old: Change, values: Value): boolean {
+    const isTaken = (path: Path): boolean => equalAt(path, old.change.before, values) === true;
+    const names = this.#namesOf(old).map(({ path }) => path);
+    if (!names.every(isTaken)) return false;
+    // What the old object surely passes on to its own successor cannot be unique.
+    return old.requiredReplace.some(isTaken) || names.some((path) => mayChangeAt(path, old));
   }
+
+  #holdersOf(claim: string): readonly Change[] {
+    if (this.#oldByClaim === undefined) {
+      this.#oldByClaim = new Map();
+      for (const old of this.#oldObjects) {
+        const given = argumentScalars(old.change.before, this.#blocks.schemaOf(old)).filter(({ path }) =>
+          mayChangeAt(path, old),
+        );
+        const claims = new Set([...this.#namesOf(old), ...given].map((each) => claimOf(old, each)));
+        for (const each of claims) addToGroup(this.#oldByClaim, each, old);
+      }
+    }
+    return this.#oldByClaim.get(claim) ?? [];
+  }
+}
+
+/** Equal for two objects of a type that have the same value in one argument. */
+function claimOf(change: Change, { path, text }: ArgumentText): string {
+  return `${typeOf(change)} ${argumentsAt([path]).join()} ${text}`;
 }
 
 function mayChangeAt(path: Path, { change }: Change): boolean {

@@ -1,4 +1,5 @@
 import { type Graph, type VisitOutcome, walkGraph } from "@landform/dag";
+import { addToGroup } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DestroyVertex, Vertex } from "../../graph/vertex.js";
 
@@ -23,6 +24,7 @@ export class PostponedDestructions {
   readonly #verdicts = new Map<ResourceInstanceChange, "keep" | "destroy">();
   readonly #settled = new Set<ResourceInstanceChange>();
   readonly #resume = new Map<ResourceInstanceChange, () => void>();
+  readonly #onSettled = new Map<ResourceInstanceChange, (() => void)[]>();
   readonly #clear = new Set<Vertex>();
 
   constructor(graph: Graph<Vertex>, { destroy, onClear }: DestructionHooks) {
@@ -43,7 +45,7 @@ export class PostponedDestructions {
 
   decide(change: ResourceInstanceChange, verdict: "keep" | "destroy"): void {
     this.#verdicts.set(change, verdict);
-    if (verdict === "keep") this.#settled.add(change);
+    if (verdict === "keep") this.#markSettled(change);
     this.#resume.get(change)?.();
   }
 
@@ -56,12 +58,23 @@ export class PostponedDestructions {
     return this.#passed.has(change) && !this.#settled.has(change);
   }
 
+  /** Resolves when none of `changes` is overdue, which after a failure may be never. */
+  async whenSettled(changes: readonly ResourceInstanceChange[]): Promise<void> {
+    for (const change of changes)
+      if (this.isOverdue(change)) await new Promise<void>((resolve) => addToGroup(this.#onSettled, change, resolve));
+  }
+
+  #markSettled(change: ResourceInstanceChange): void {
+    this.#settled.add(change);
+    for (const resolve of this.#onSettled.get(change) ?? []) resolve();
+  }
+
   async #settle(vertex: DestroyVertex, destroy: DestructionHooks["destroy"]): Promise<VisitOutcome> {
     const { change } = vertex;
     while (!this.#passed.has(change) || !this.#verdicts.has(change))
       await new Promise<void>((resolve) => this.#resume.set(change, resolve));
     const outcome = this.#verdicts.get(change) === "keep" ? "done" : await destroy(vertex);
-    if (outcome === "done") this.#settled.add(change);
+    if (outcome === "done") this.#markSettled(change);
     return outcome;
   }
 }

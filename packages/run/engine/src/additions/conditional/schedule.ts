@@ -6,6 +6,7 @@ import type { Findings } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Executor } from "../../walk/apply/apply-vertex.js";
 import { Decisions } from "./decisions.js";
+import { awaitedSteps, restoringSteps } from "./overtaking-steps.js";
 import { PostponedDestructions } from "./postponed-destructions.js";
 import { refreshOldObject } from "./refresh-old-object.js";
 import { rehearse } from "./rehearse.js";
@@ -16,22 +17,25 @@ type Wait =
   /** The postponed destructions that the graph orders before it. */
   | { readonly kind: "turn" }
   /** The same, but decisions need the step's result. If nothing else can go on, only its obstacles must be gone. */
-  | { readonly kind: "obstacles"; readonly find: () => Promise<readonly ResourceInstanceChange[]> }
+  | { readonly kind: "obstacles"; readonly find: () => readonly ResourceInstanceChange[] }
   /** The rehearsal of the decisions that are tied to its own. */
   | { readonly kind: "partners"; readonly change: ResourceInstanceChange };
 
 /**
- * Keeps an apply with conditional changes in the graph's order, which is Terraform's. Only a step whose result a decision needs
- * may overtake a postponed destruction. Where an old object is in that step's way, the object is replaced as planned.
+ * Keeps an apply with conditional changes in the graph's order, which is Terraform's. A step may overtake a postponed destruction
+ * only if a decision needs its result, or if it ends an outage. An old object in the way of the first kind is replaced as planned.
  */
 export class Schedule {
   readonly decisions: Decisions;
   readonly postponed: PostponedDestructions;
   /** Takes a step without regard to the schedule. */
   readonly execute: Executor;
+  /** The updates that have been made in place of replacements. */
+  readonly standIns: ApplyVertex[] = [];
   readonly #graph: Graph<Vertex>;
   readonly #run: ApplyRun;
   readonly #awaited: ReadonlySet<Vertex>;
+  readonly #restoring: ReadonlySet<Vertex>;
   readonly #room = new WaitingRoom<Wait>(() => this.#endStall());
   readonly #finished = new Set<Vertex>();
   readonly #rehearsed = new Set<ResourceInstanceChange>();
@@ -45,14 +49,8 @@ export class Schedule {
     this.execute = execute;
     this.#graph = graph;
     this.#run = run;
-    const awaitedByDecisions = graph.vertices.flatMap((vertex, index) =>
-      vertex.kind === "apply" && vertex.change.condition !== undefined ? (graph.dependencies[index] ?? []) : [],
-    );
-    this.#awaited = reachable(
-      graph,
-      awaitedByDecisions.flatMap((index) => graph.vertices[index] ?? []),
-      "dependencies",
-    );
+    this.#awaited = awaitedSteps(graph);
+    this.#restoring = restoringSteps(graph);
     this.postponed = new PostponedDestructions(graph, {
       // `close` throws the exception.
       destroy: (vertex) => this.#room.track(this.#destroy(vertex, diags)).catch(() => "failed"),
@@ -85,13 +83,27 @@ export class Schedule {
     return this.#awaited.has(vertex);
   }
 
+  mayOvertake(vertex: Vertex): boolean {
+    return this.#awaited.has(vertex) || this.#restoring.has(vertex);
+  }
+
   /** This and the next two resolve to false if the step must be skipped. */
   async waitForTurn(vertex: Vertex): Promise<boolean> {
     return this.postponed.isClear(vertex) || this.#room.wait(vertex, { kind: "turn" });
   }
 
-  async waitForObstacles(vertex: Vertex, find: () => Promise<readonly ResourceInstanceChange[]>): Promise<boolean> {
-    return this.postponed.isClear(vertex) || this.#room.wait(vertex, { kind: "obstacles", find });
+  /**
+   * Wait only until the `rivals` are gone or known to stay. Should the apply stall first, the step waits only for its
+   * `obstacles`, and has them replaced. Without those, it goes on waiting.
+   */
+  async waitForRivals(
+    vertex: Vertex,
+    rivals: readonly ResourceInstanceChange[],
+    obstacles?: () => readonly ResourceInstanceChange[],
+  ): Promise<boolean> {
+    if (this.postponed.isClear(vertex) || !rivals.some((old) => this.postponed.isOverdue(old))) return true;
+    void this.postponed.whenSettled(rivals).then(() => this.#room.release(vertex));
+    return this.#room.wait(vertex, obstacles ? { kind: "obstacles", find: obstacles } : { kind: "turn" });
   }
 
   async waitForPartners(vertex: ApplyVertex): Promise<boolean> {
@@ -112,7 +124,7 @@ export class Schedule {
       if (wait.kind === "obstacles")
         blocked.set(
           vertex,
-          (await wait.find()).filter((old) => this.postponed.isOverdue(old)),
+          wait.find().filter((old) => this.postponed.isOverdue(old)),
         );
     }
     const unblocked = [...blocked.keys()].filter((vertex) => blocked.get(vertex)?.length === 0);

@@ -1,5 +1,7 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
+import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { type DoubtedObject, formatObject, type PlanMode } from "@landform/plan";
+import { warningAt } from "../../diagnostics.js";
 import type { PlanResults } from "../../walk/plan/plan-results.js";
 import { objectsOf } from "../../walk/plan/state-objects.js";
 
@@ -9,6 +11,14 @@ export function markDoubtedObjects(results: PlanResults, mode: PlanMode): void {
   const doubted = new Set(results.doubtedObjects.map(formatObject));
   if (mode !== "normal" || doubted.size === 0) return;
   results.markConditional("objectIsGone", (each) => each.change.action === "create" && doubted.has(formatObject(each)));
+}
+
+/** For an exact plan, which forgets these objects as Terraform's does. */
+export function doubtWarning(results: PlanResults): readonly Diagnostic[] {
+  const names = findDoubtedObjects(results).map(formatObject);
+  if (names.length === 0) return [];
+  const detail = `This plan takes these objects for deleted, but the settings of their provider are not known yet, so it may have looked in the wrong place: ${abridge(names, 10).join(", ")}. To keep them in the state, apply the source of those settings first with -target, or use -rounds.`;
+  return [warningAt(undefined, "Objects may still exist", detail)];
 }
 
 /**

@@ -1,26 +1,21 @@
-import {
-  attributeOf,
-  dynamic,
-  dynamicNull,
-  isWhollyKnown,
-  tupleValue,
-  type Value,
-  valueToJson,
-  withoutMarksDeep,
-} from "@landform/cty";
+import { formatAbsProviderConfig } from "@landform/addrs";
+import { asMap, withoutMarks } from "@landform/cty";
 import type { GraphDraft } from "@landform/dag";
 import { groupBy } from "@landform/diagnostics";
 import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import { connectUnlessCyclic, type OptionalEdge } from "../../graph/ordering/connect-unless-cyclic.js";
 import { isDestroyedLate } from "../../graph/ordering/object-before.js";
-import type { ApplyVertex, BarrierVertex, DestroyVertex, Vertex } from "../../graph/vertex.js";
+import { type ApplyVertex, type BarrierVertex, isConfigVertex, type Vertex } from "../../graph/vertex.js";
+import { ChangedBlocks } from "../common/changed-blocks.js";
+import { type Leaving, likelySuccessions, type Succession, successionsByName } from "./successions.js";
 
 /**
  * Make an object that takes the name of another wait until that name is free. Terraform orders the two only through the change
  * of a shared dependency, which an earlier round, or a failed apply with conditional replacements, may have made.
  * Needs all other orders.
  */
-export function connectHeirs(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
+export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
+  const { plan } = input;
   const vertices = [...draft.vertices()];
   const made = vertices
     .filter((vertex) => vertex.kind === "apply")
@@ -28,79 +23,40 @@ export function connectHeirs(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInpu
   const destroyed = vertices
     .filter((vertex) => vertex.kind === "destroy")
     .filter((vertex) => vertex.change.condition === undefined && !isDestroyedLate(vertex, plan.priorState));
-  const leaving = [...destroyed, ...made.filter(isRenamed)];
-  if (leaving.length === 0) return;
-  const madeByType = groupBy(made, typeOf);
-  const edges = [...groupBy(leaving, typeOf)].flatMap(([type, old]) => {
-    const heirs = madeByType.get(type) ?? [];
+  const leaving = [...destroyed, ...made.filter(changesText)];
+  if (leaving.length === 0 || made.length === 0) return;
+  const blocks = new ChangedBlocks(plan.changes, vertices.filter(isConfigVertex), input);
+  const madeByKind = groupBy(made, kindOf);
+  const successions = [...groupBy(leaving, kindOf)].flatMap(([kind, old]) => {
+    const heirs = madeByKind.get(kind);
+    if (heirs === undefined) return [];
     return [
-      ...namesakeEdges(draft, old, heirs, ["name"]),
-      ...(plan.mayFollowRound ? likelyEdges(draft, old, heirs) : []),
+      ...successionsByName(old, heirs, blocks),
+      ...(plan.mayFollowRound ? likelySuccessions(old, heirs, blocks) : []),
     ];
   });
-  connectUnlessCyclic(draft, edges);
-}
-
-type Leaving = ApplyVertex | DestroyVertex;
-
-function isRenamed({ change: { change } }: ApplyVertex): boolean {
-  const name = change.action === "update" ? nameOf(change.after, ["name"]) : undefined;
-  return name !== undefined && name !== nameOf(change.before, ["name"]);
-}
-
-const typeOf = ({ change }: ApplyVertex | DestroyVertex): string => change.address.resource.type;
-
-/** `names` are the arguments that make up an object's name. */
-function namesakeEdges(
-  draft: GraphDraft<Vertex>,
-  leaving: readonly Leaving[],
-  made: readonly ApplyVertex[],
-  names: readonly string[],
-): readonly OptionalEdge[] {
-  const heirs = groupBy(
-    made.filter(({ change: { change } }) => nameOf(change.after, names) !== nameOf(change.before, names)),
-    ({ change }) => nameOf(change.change.after, names),
-  );
-  return [...groupBy(leaving, ({ change }) => nameOf(change.change.before, names))].flatMap(([name, old]) =>
-    name === undefined ? [] : edgesBetween(draft, old, heirs.get(name) ?? []),
+  connectUnlessCyclic(
+    draft,
+    successions.flatMap((each) => edgesOf(each, draft)),
   );
 }
 
-/** After a round, the arguments that force some replacement of a type count as a name too. */
-function likelyEdges(
-  draft: GraphDraft<Vertex>,
-  leaving: readonly Leaving[],
-  made: readonly ApplyVertex[],
-): readonly OptionalEdge[] {
-  const forcing = leaving.map(({ change }) =>
-    change.requiredReplace.flatMap(([step]) => (step?.kind === "attribute" ? step.name : [])),
-  );
-  const namings = new Map(forcing.map((names) => [names.join(), names]));
-  const destroyed = leaving.filter(({ kind }) => kind === "destroy");
-  const byName = [...namings.values()].flatMap((names) => namesakeEdges(draft, destroyed, made, names));
-  // A new object without a known name may be the heir of any deleted one.
-  const nameless = made.filter(
-    ({ change: { change } }) => change.action === "create" && !nameOf(change.after, ["name"]),
-  );
-  const deleted = leaving.filter(({ change }) => change.change.action === "delete");
-  return [...byName, ...edgesBetween(draft, deleted, nameless)];
-}
+/** Another provider configuration is another scope, such as a region or an account. */
+const kindOf = ({ change }: Leaving): string =>
+  `${change.address.resource.type} ${formatAbsProviderConfig(change.provider)}`;
 
-/** Undefined if the arguments are unknown, or all null. */
-function nameOf(object: Value, names: readonly string[]): string | undefined {
-  if (object.kind !== "known") return undefined;
-  const parts = names.map((name) => withoutMarksDeep(attributeOf(object, name) ?? dynamicNull).value);
-  if (parts.every(({ kind }) => kind === "null") || !parts.every((part) => isWhollyKnown(part))) return undefined;
-  const json = valueToJson(tupleValue(parts), dynamic);
-  return typeof json === "string" ? json : undefined;
+/** A quick test for a possible rename, which spares most updates the search for their names. */
+function changesText({ change: { change } }: ApplyVertex): boolean {
+  if (change.action !== "update") return false;
+  const after = asMap(withoutMarks(change.after).value);
+  return [...asMap(withoutMarks(change.before).value)].some(([name, old]) => {
+    const planned = after.get(name);
+    return old.type.kind === "string" && old.kind === "known" && planned?.kind === "known" && planned.raw !== old.raw;
+  });
 }
 
 /** A barrier keeps the number of edges linear. */
-function edgesBetween(
-  draft: GraphDraft<Vertex>,
-  leaving: readonly Leaving[],
-  heirs: readonly ApplyVertex[],
-): readonly OptionalEdge[] {
+function edgesOf({ leaving, heirs }: Succession, draft: GraphDraft<Vertex>): readonly OptionalEdge[] {
   if (leaving.length === 0 || heirs.length === 0) return [];
   const barrier: BarrierVertex = { kind: "barrier", label: "after a name is free" };
   draft.add(barrier);

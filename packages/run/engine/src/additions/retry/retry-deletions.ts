@@ -1,11 +1,18 @@
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { commandFor } from "@landform/dialect";
 import type { Vertex } from "../../graph/vertex.js";
 import { type Findings, nothingFound } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { isChange } from "../../walk/apply/change-tally.js";
 import { type Walk, walk } from "../../walk/walk.js";
-import { findBlockedDeletions, isPlainDeletion, waitingUpdateWarning } from "./blocked-deletions.js";
+import { checkUpdates } from "../common/check-updates.js";
+import {
+  type BlockedDeletions,
+  findBlockedDeletions,
+  isPlainDeletion,
+  waitingUpdateWarning,
+} from "./blocked-deletions.js";
 
 export interface ApplyWalk extends Walk<Vertex> {
   readonly run: ApplyRun;
@@ -15,7 +22,7 @@ export interface ApplyWalk extends Walk<Vertex> {
 
 /**
  * Walk an apply's graph. If a deletion fails while the update of a former dependent waits for it, walk twice more: once to
- * make those updates, and once to try the deletion again and finish the rest.
+ * make those updates, and once to try the deletion again and finish the rest. An exact plan gets only the advice.
  */
 export async function walkWithRetry(graph: Graph<Vertex>, walking: ApplyWalk, diags: DiagnosticList): Promise<void> {
   const { run } = walking;
@@ -28,15 +35,12 @@ export async function walkWithRetry(graph: Graph<Vertex>, walking: ApplyWalk, di
       run,
     );
   await walks.goOn(() => "execute");
-  const updates = new Set<Vertex>(run.isStopping() ? [] : findBlocked((each) => walks.isOpen(each)).updates);
+  const retries = run.plan.exact !== true && !run.isStopping();
+  const updates = new Set<Vertex>(retries ? findBlocked((each) => walks.isOpen(each)).updates : []);
   if (updates.size > 0) {
     await walks.goOn((vertex) => treatmentBeforeRetry(vertex, updates, run));
-    const { deletions } = findBlocked((each) => updates.has(each) && walks.isDone(each));
-    if (deletions.length > 0 && !run.isStopping()) {
-      for (const vertex of deletions) walks.reopen(vertex);
-      if (!diags.hasErrors && !hasErrors(walks.diagnostics)) walking.onRecovery();
-      await walks.goOn(() => "execute");
-    }
+    const overtaken = findBlocked((each) => updates.has(each) && walks.isDone(each));
+    if (overtaken.deletions.length > 0 && !run.isStopping()) await retry(overtaken, walks, walking, diags);
   }
   diags.addAll(walks.diagnostics);
   if (!run.isStopping())
@@ -46,6 +50,22 @@ export async function walkWithRetry(graph: Graph<Vertex>, walking: ApplyWalk, di
         run,
       ),
     );
+}
+
+/** A deletion that comes after an update may undo it, as with two grants that overlap. Its first error then counts. */
+async function retry(
+  { deletions, updates }: BlockedDeletions,
+  walks: RepeatedWalks,
+  { run, onRecovery }: ApplyWalk,
+  diags: DiagnosticList,
+): Promise<void> {
+  const attempts = deletions.map((vertex) => ({ vertex, first: walks.reopen(vertex) }));
+  if (!diags.hasErrors && !hasErrors(walks.diagnostics)) onRecovery();
+  await walks.goOn(() => "execute");
+  const advice = `A deletion failed, and was tried again after this update, which it may have undone. To repeat the update, run:\n\n  ${commandFor(run.context.dialect.target)} apply`;
+  const warning = await checkUpdates(updates, run, () => advice);
+  if (warning === undefined) return;
+  diags.addAll([warning, ...attempts.flatMap(({ vertex, first }) => (walks.hasFailed(vertex) ? [] : first))]);
 }
 
 /** To `pass` a vertex lets its dependents start, and to `hold` it skips them. Either leaves it to a later walk. */
@@ -85,8 +105,11 @@ class RepeatedWalks {
     return !this.isOpen(vertex) && !this.hasFailed(vertex);
   }
 
-  reopen(vertex: Vertex): void {
+  /** Returns the diagnostics of the attempt that no longer counts. */
+  reopen(vertex: Vertex): readonly Diagnostic[] {
+    const diagnostics = this.#results.get(vertex) ?? [];
     this.#results.delete(vertex);
+    return diagnostics;
   }
 
   goOn(treat: (vertex: Vertex) => Treatment): Promise<void> {

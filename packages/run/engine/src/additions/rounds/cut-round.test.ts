@@ -16,13 +16,13 @@ const user = (...lines: string[]) => object("user", unknownCount, ...lines);
 /** `round` applies one round of a configuration, and returns the calls that it has made. */
 function project() {
   const options = { cloud: new TestCloud(), priorState: emptyState, allowDeferral: true };
-  const round = async (text: string) => {
+  const round = async (text: string, followsRound = false) => {
     const files = { "main.tf": text, "m/main.tf": `variable "id" {}\n${object("inner", "value = var.id")}` };
-    const { state, log, diagnostics } = await applied(files, options);
+    const { state, log, diagnostics } = await applied(files, { ...options, followsRound });
     options.priorState = state;
     return log.join(", ") + diagnostics;
   };
-  return { options, round, twoRounds: async (text: string) => [await round(text), await round(text)] };
+  return { options, round, twoRounds: async (text: string) => [await round(text), await round(text, true)] };
 }
 
 describe("an edit that makes the keys of an existing object unknown", () => {

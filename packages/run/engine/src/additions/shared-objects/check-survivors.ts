@@ -33,8 +33,8 @@ function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Prom
 }
 
 /**
- * Fail the apply for each remaining object that a deletion has hit. This runs after the walk, because a deletion and a
- * creation without a dependency between them can finish in either order.
+ * Fail the apply for each remaining object that a deletion has hit, or warn if the plan is exact. This runs after the walk,
+ * because a deletion and a creation without a dependency between them can finish in either order.
  */
 export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
   if (run.destroyed.length === 0) return;
@@ -86,7 +86,7 @@ async function findLoss(
   if (schema === undefined || recorded === undefined || run.providers.retain(recorded) === undefined) return undefined;
   const read = await readRemote({ address }, run, diags);
   if (read?.kind !== "exists") return read;
-  const [before, after] = [parseObject(run.working.getObject(address)?.attributesJson), dataOfValue(read.value)];
+  const [before, after] = [parseObject(run.working.getObject(address)?.attributesJson), dataOfValue(read.object.value)];
   const argument = requiredArgumentsOf(schema).find((name) => isEmpty(after[name]) && !isEmpty(before[name] ?? null));
   return argument === undefined ? undefined : { kind: "emptied", argument };
 }
@@ -105,18 +105,21 @@ async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): P
     const detail = `${name} may be the same remote object as ${destroyed}, which was destroyed. Reading it failed: ${failure.summary}\n\nRun a plan to see whether it still exists.`;
     return [warningAt(undefined, "Cannot tell whether the object exists", detail)];
   }
-  if (loss.kind === "gone") {
+  const onlyWarns = run.plan.exact === true;
+  const isRemoved = loss.kind === "gone" && !onlyWarns;
+  if (isRemoved) {
     run.record(loss.removal);
     run.tally.lose(name);
   }
-  const [finding, repair] =
-    loss.kind === "gone"
-      ? ["no longer exists", "It has been removed from the state, and the next apply creates it again."]
-      : [`has lost its "${loss.argument}"`, "Apply again to restore it."];
+  const finding = loss.kind === "gone" ? "no longer exists" : `has lost its "${loss.argument}"`;
+  const repair = isRemoved
+    ? "It has been removed from the state, and the next apply creates it again."
+    : "Apply again to restore it.";
   const advice =
     causeName === name
       ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
       : "";
   const detail = `${name} ${finding} after ${destroyed} was destroyed, so the two were probably one remote object. ${repair}${advice}`;
-  return [{ ...errorAt(undefined, "Deletion removed an object that is still declared", detail), address: name }];
+  const report = onlyWarns ? warningAt : errorAt;
+  return [{ ...report(undefined, "Deletion removed an object that is still declared", detail), address: name }];
 }

@@ -20,16 +20,18 @@ export interface SharedObjectProblem {
 
 /**
  * An error for each block that is proved to destroy an object which another address goes on holding, or else a warning
- * for each pair of blocks that share an object. With several roots, only pairs from different roots are reported.
+ * for each pair of blocks that share an object. An exact plan gets only warnings.
+ * With several roots, only pairs from different roots are reported.
  */
 export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dialect): readonly SharedObjectProblem[] {
   const all = findCollisions(roots);
   const losses = all.filter(({ kind }) => kind === "loss");
+  const isRefused = losses.some(({ touched }) => touched.root.plan.exact !== true);
   // A pair gets one message, which is about its deletion if it has one.
   const deletionsFirst = all.toSorted(
     (a, b) => Number(b.touched.fate === "destroyed") - Number(a.touched.fate === "destroyed"),
   );
-  return [...groupBy(losses.length > 0 ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
+  return [...groupBy(isRefused ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
     const [first] = collisions;
     if (first === undefined) return [];
     const diagnostic = first.kind === "loss" ? refusal(first, collisions, dialect) : warning(first);
@@ -78,9 +80,12 @@ function refusal({ touched, other }: Collision, all: readonly Collision[], diale
   const labels = all.map((each) => JSON.stringify(formatAbsResourceInstance(each.touched.address)));
   const rules = labels.map((label) => `  lifecycle ${label} { allow_shared_destroy = true }`).join("\n");
   const override = `If you know that nothing would be lost, add this to landform.hcl${place}:\n\n${rules}`;
-  const detail = `${problem}\n\n${override}\n\nTo destroy the object, remove both. To keep ${remedy}`;
+  const advice = `To destroy the object, remove both. To keep ${remedy}`;
   const subject = touched.block ?? (other.root === touched.root ? other.block : undefined);
-  return errorAt(subject?.range, "Object is still declared at another address", detail);
+  const summary = "Object is still declared at another address";
+  return touched.root.plan.exact === true
+    ? warningAt(subject?.range, summary, `${problem}\n\n${advice}`)
+    : errorAt(subject?.range, summary, `${problem}\n\n${override}\n\n${advice}`);
 }
 
 /** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared, or their module is deleted. */

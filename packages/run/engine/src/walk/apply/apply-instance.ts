@@ -73,7 +73,7 @@ export async function applyInstance(
 
 /** The instance that a vertex changes, with the values known by now. `undefined` after an error. */
 export function declaredInstance(
-  { resource, change }: ApplyVertex,
+  { resource, change }: Pick<ApplyVertex, "resource" | "change">,
   run: ApplyRun,
   diags: DiagnosticSink,
 ): { readonly instance: ConfiguredInstance; readonly module: LiveModule } | undefined {

@@ -64,7 +64,8 @@ export function assemblePlan(parts: PlanParts): Plan {
     ...(confirmedChecks.length > 0 && { confirmedChecks }),
     ...(results.doubtedObjects.length > 0 && { doubtedObjects: results.doubtedObjects }),
     ...(request.invoke !== undefined && { invoke: request.invoke }),
-    ...(request.allowDeferral === true && request.mode === "normal" && { mayFollowRound: true }),
+    ...(context.exact === true && { exact: true }),
+    ...(request.followsRound === true && request.mode === "normal" && { mayFollowRound: true }),
     ...(!request.refresh && { skippedRefresh: true }),
     // A destroy plan reads nothing.
     ...(request.minimalRefresh === true && {

@@ -1,0 +1,27 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import { warningAt } from "../../diagnostics.js";
+import type { ApplyVertex } from "../../graph/vertex.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { findDamage, formatDamage } from "./find-damage.js";
+
+/** Read the objects of finished updates again. The result is one warning if some are not as planned. */
+export async function checkUpdates(
+  updates: readonly ApplyVertex[],
+  run: ApplyRun,
+  explain: (addresses: readonly string[]) => string,
+): Promise<Diagnostic | undefined> {
+  const checks = updates.map(async (update) => {
+    const damage = await findDamage(update, run);
+    return damage === undefined ? [] : [{ address: formatAbsResourceInstance(update.change.address), damage }];
+  });
+  const found = (await Promise.all(checks)).flat();
+  if (found.length === 0) return undefined;
+  const addresses = found.map(({ address }) => address).toSorted();
+  const lines = found.map(({ address, damage }) => formatDamage(address, damage)).toSorted();
+  const detail = `The provider reported success, but a read afterwards shows:\n\n${lines.join("\n")}\n\n${explain(addresses)}`;
+  return {
+    ...warningAt(undefined, "Update did not take effect", detail),
+    extra: { kind: "ineffective-update", addresses },
+  };
+}

@@ -1,0 +1,84 @@
+import { describe, expect, test } from "vitest";
+import { block, edit, later, site } from "../../testing/service-fixture.js";
+
+const afterSite = "depends_on = [test_object.site]";
+
+describe("while a decision waits for a step that fails, a destroyed object", () => {
+  const undecided = (...lines) =>
+    site +
+    block("slow", "count = $V - 1", afterSite) +
+    block("monitor", `fixed = ${later("eu")}`, "depends_on = [svc_item.slow]", ...lines);
+  const web = (...lines) => block("web", 'fixed = "v$V"', ...lines);
+
+  test.for([
+    ["is created again", true, undecided() + web(afterSite)],
+    [
+      "gets the update that it needs",
+      true,
+      undecided() + block("u", "port = $V", afterSite) + web("depends_on = [svc_item.u]"),
+    ],
+    ["is created again after its own decision", true, undecided() + block("web", `fixed = ${later("v$V")}`)],
+    ["is created at its new address", true, undecided() + block("web", 'for_each = toset(["v$V"])', afterSite)],
+    [
+      "is created beside an object with an equal value",
+      true,
+      undecided() + block("web", 'fixed = "eu"', 'parent = "v$V"', afterSite),
+    ],
+    ["waits for a number that it takes over", false, undecided("port = $V + 1") + web("port = $V", afterSite)],
+    [
+      "waits for a name that it takes over",
+      false,
+      undecided(`name = ${later("n${$V + 1}")}`) + web('name = "n$V"', afterSite),
+    ],
+  ])("%s", async ([, isCreated, source]) => {
+    const { calls } = await edit(source, { failing: ["create slow"] });
+    expect(calls).toContain("destroy web");
+    expect(calls.includes("create web")).toBe(isCreated);
+  });
+});
+
+describe("an update that changes the value which forces a replacement comes after that destruction", () => {
+  const parent = (argument, value) => site + block("p", `${argument} = ${later(value)}`);
+
+  test.for([
+    ["name", "db$V", '"in/${svc_item.p.name}"'],
+    ["member", "db$V", '"in/${svc_item.p.member}"'],
+    ["member", "db$V", "[svc_item.p][0].member"],
+    ["port", "8$V", "svc_item.p.port"],
+  ])("with %s = %s, read as %s", async ([argument, value, reference]) => {
+    const { calls } = await edit(parent(argument, value) + block("c", `fixed = ${reference}`));
+    expect(calls).toBe("update site, destroy c, update p, create c");
+  });
+
+  test("but spares the child of a sibling that has the same value", async () => {
+    const parents = block("p", 'for_each = { a = "t$V", b = "t1" }', `member = ${later("${each.value}")}`);
+    const children = block("c", "for_each = svc_item.p", "label = each.key", "fixed = each.value.member");
+    expect((await edit(site + parents + children)).calls).toBe("update site, destroy a, update p, create a");
+  });
+});
+
+describe("an update that stands in for a replacement", () => {
+  const kept = (line) => site + block("a", `fixed = ${later("eu")}`, line);
+
+  test("is quiet if it takes effect", async () => {
+    expect(await edit(kept("port = $V"))).toMatchObject({ calls: "update site, update a", messages: [] });
+  });
+
+  test("is named if the service ignores it", async () => {
+    const { messages, diagnostics } = await edit(kept("size = $V"));
+    expect(messages).toEqual(["warning: Update did not take effect"]);
+    expect(diagnostics[0].detail).toMatch(/svc_item\.a: not as declared in size.*apply -replace=svc_item\.a$/s);
+  });
+
+  test("advises the replacement if it fails", async () => {
+    const { diagnostics } = await edit(kept("port = $V"), { failing: ["update a"] });
+    expect(diagnostics).toMatchObject([
+      { summary: "Update failed", note: expect.stringContaining("-replace=svc_item.a") },
+    ]);
+  });
+
+  test("waits for the update that frees its number", async () => {
+    const { calls } = await edit(kept("port = $V") + block("b", `fixed = ${later("eu")}`, "port = $V + 1"));
+    expect(calls).toBe("update site, update b, update a");
+  });
+});

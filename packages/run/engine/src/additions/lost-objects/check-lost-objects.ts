@@ -1,0 +1,79 @@
+// Grants, policies and attachments vanish with their parent. If it is replaced under the same name, no plan shows that.
+import { getAttribute } from "@landform/cty";
+import { type DiagnosticList, memoize } from "@landform/diagnostics";
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { ConfigVertex, ProviderVertex } from "../../graph/vertex.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { configureProvider } from "../../walk/configure-provider.js";
+import { recordValue } from "../../walk/walk.js";
+import { isEmpty, plainData } from "../common/fields.js";
+import { type Damage, findDamage } from "../common/find-damage.js";
+import { Children } from "./children.js";
+import { findReplacements } from "./find-replacements.js";
+import { type LostObject, lostObjectsWarning } from "./lost-objects-warning.js";
+
+type Change = ResourceInstanceChange;
+
+/**
+ * Keep the providers running that the check may need, and return the check, to be called after the walk. It only reads
+ * and warns. Undefined if nothing can be lost.
+ */
+export function prepareLostObjectsCheck(
+  configVertices: readonly ConfigVertex[],
+  run: ApplyRun,
+): ((diags: DiagnosticList) => Promise<void>) | undefined {
+  const { plan, context } = run;
+  // The plan of the next round reads every object, and restores what is lost.
+  const isReadAgain = plan.deferred.length > 0 && hasReadAll(run);
+  if (plan.mode !== "normal" || isReadAgain || context.test !== undefined) return undefined;
+  const successors = findReplacements(run);
+  if (successors.size === 0 || !plan.changes.some(({ change }) => change.action === "no-op")) return undefined;
+  const children = new Children(configVertices, run);
+  for (const { provider } of children.dependentsOf([...successors.values()])) run.providers.retain(provider);
+  return async (diags) => {
+    const replaced = run.destroyed.flatMap(({ change }) => successors.get(change) ?? []);
+    const lost = await findLostObjects(replaced, children, run, diags.hasErrors);
+    if (lost.length > 0) diags.add(lostObjectsWarning(lost, context.dialect));
+  };
+}
+
+/** An object that is gone may have taken its own children along, so those are read next. */
+async function findLostObjects(
+  replaced: readonly Change[],
+  children: Children,
+  run: ApplyRun,
+  hasFailed: boolean,
+): Promise<readonly LostObject[]> {
+  // The walk has not started a provider without changes. After a failure, the values of its settings may be missing.
+  const start = memoize(async (provider: ProviderVertex): Promise<void> => {
+    if (hasFailed || run.isStopping()) return;
+    const { effects } = await run.providerFunctions.settle(() => configureProvider(provider, run));
+    for (const effect of effects) recordValue(effect, run);
+  });
+  const seen = new Set<Change>();
+  const check = async ([change, parent]: readonly [Change, Change]): Promise<readonly LostObject[]> => {
+    const [resource, provider] = [children.blocks.blockOf(change), children.providerOf(change)];
+    if (resource === undefined || provider === undefined || seen.has(change)) return [];
+    seen.add(change);
+    await start(provider);
+    const damage = await findDamage({ resource, change }, run);
+    return damage !== undefined && isLoss(damage, run) ? [{ change, parent, damage }] : [];
+  };
+  const lost: LostObject[][] = [];
+  for (let parents = replaced; parents.length > 0; ) {
+    const found = (await Promise.all([...children.of(parents)].map(check))).flat();
+    lost.push(found);
+    parents = found.filter(({ damage }) => damage.kind === "gone").map(({ change }) => change);
+  }
+  return lost.flat();
+}
+
+/** If the plan did not read the object, another value may be older drift. */
+function isLoss(damage: Damage, run: ApplyRun): boolean {
+  if (damage.kind === "gone" || hasReadAll(run)) return true;
+  return damage.names.some((name) => isEmpty(plainData(getAttribute(damage.present, name))));
+}
+
+function hasReadAll({ plan }: ApplyRun): boolean {
+  return plan.skippedRefresh !== true && plan.unreadObjects === undefined;
+}

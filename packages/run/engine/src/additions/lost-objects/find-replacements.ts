@@ -1,0 +1,36 @@
+import { groupBy } from "@landform/diagnostics";
+import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import { resourceSchema } from "../../providers/schemas.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { typeOf } from "../common/changed-blocks.js";
+import { argumentTexts, namesOf } from "../common/object-names.js";
+
+type Change = ResourceInstanceChange;
+
+/**
+ * For each change that destroys an object which the plan makes again, the change that makes it. Those are two changes if
+ * the object keeps its name at another address.
+ */
+export function findReplacements({ plan, schemas }: ApplyRun): ReadonlyMap<Change, Change> {
+  const successors = new Map(plan.changes.filter(({ change }) => isReplace(change.action)).map((each) => [each, each]));
+  const deleted = groupBy(
+    plan.changes.filter(({ change }) => change.action === "delete"),
+    typeOf,
+  );
+  if (deleted.size === 0) return successors;
+  const created = plan.changes.filter((each) => each.change.action === "create" && deleted.has(typeOf(each)));
+  for (const [type, heirs] of groupBy(created, typeOf)) {
+    const [first] = heirs;
+    const schema = first && resourceSchema(schemas, first.provider.provider, first.address.resource)?.block;
+    if (schema === undefined) continue;
+    const byText = new Map(
+      heirs.flatMap((heir) => argumentTexts(heir.change.after, schema).map(({ text }) => [text, heir])),
+    );
+    for (const old of deleted.get(type) ?? []) {
+      const [name] = namesOf(old.change.before, schema);
+      const heir = name && byText.get(name.text);
+      if (heir !== undefined) successors.set(old, heir);
+    }
+  }
+  return successors;
+}

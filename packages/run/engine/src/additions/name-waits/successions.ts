@@ -1,0 +1,124 @@
+import { formatConfigResource } from "@landform/addrs";
+import {
+  attributeStep,
+  dynamic,
+  dynamicNull,
+  formatPath,
+  isWhollyKnown,
+  type Path,
+  tupleValue,
+  type Value,
+  valueToJson,
+} from "@landform/cty";
+import { groupBy } from "@landform/diagnostics";
+import type { ApplyVertex, DestroyVertex } from "../../graph/vertex.js";
+import { valueAt } from "../../resource/value-at.js";
+import { argumentsAt, blocksIn, type ChangedBlocks } from "../common/changed-blocks.js";
+import { isChangedIn, namesOf, scopeOf, unmarked } from "../common/object-names.js";
+
+/** A destruction, or an update that may rename its object. */
+export type Leaving = ApplyVertex | DestroyVertex;
+
+/** The `heirs` take what the `leaving` objects give up. All are of one type. */
+export interface Succession {
+  readonly leaving: readonly Leaving[];
+  readonly heirs: readonly ApplyVertex[];
+}
+
+/** The objects that take the name of another, in its scope. */
+export function successionsByName(
+  leaving: readonly Leaving[],
+  heirs: readonly ApplyVertex[],
+  blocks: ChangedBlocks,
+): readonly Succession[] {
+  const namesGivenUp = ({ kind, change }: Leaving): readonly Path[] => {
+    const names = namesOf(change.change.before, blocks.schemaOf(change));
+    const givesUp = kind === "destroy" || names.some((name) => isChangedIn(change.change.after, name));
+    return givesUp ? names.map(({ path }) => path) : [];
+  };
+  return groupByPaths(leaving, namesGivenUp)
+    .flatMap(({ paths, members }) => matchAt(paths, { leaving: members, heirs: changedAt(paths, heirs) }))
+    .flatMap((namesakes) => splitByScope(namesakes, blocks));
+}
+
+/** After a round, the arguments that force some replacement of a type count as a name too. */
+export function likelySuccessions(
+  leaving: readonly Leaving[],
+  heirs: readonly ApplyVertex[],
+  blocks: ChangedBlocks,
+): readonly Succession[] {
+  const destroyed = leaving.filter(({ kind }) => kind === "destroy");
+  const forcing = ({ change }: Leaving): readonly Path[] =>
+    argumentsAt(change.requiredReplace).map((name) => [attributeStep(name)]);
+  const byForcing = groupByPaths(destroyed, forcing).flatMap(({ paths }) =>
+    matchAt(paths, { leaving: destroyed, heirs: changedAt(paths, heirs) }),
+  );
+  const names = ({ change }: Leaving): readonly Path[] =>
+    namesOf(change.change.before, blocks.schemaOf(change)).map(({ path }) => path);
+  const deleted = destroyed.filter(({ change }) => change.change.action === "delete");
+  const created = heirs.filter(({ change }) => change.change.action === "create");
+  // A new object without a known name may be the heir of any deleted one.
+  const nameless = groupByPaths(deleted, names).map(({ paths, members }) => ({
+    leaving: members,
+    heirs: created.filter(({ change }) => keyAt(paths, change.change.after) === undefined),
+  }));
+  return [...byForcing, ...nameless];
+}
+
+/** An unknown scope may be the present one, unless it comes from a new object. */
+function splitByScope({ leaving, heirs }: Succession, blocks: ChangedBlocks): readonly Succession[] {
+  const scope = ({ change }: Leaving): readonly Path[] =>
+    scopeOf(change.change.before, blocks.schemaOf(change)).map(({ path }) => path);
+  const isSettled = ({ change }: ApplyVertex, path: Path): boolean =>
+    valueAt(unmarked(change.change.after), path)?.kind === "known" ||
+    blocksIn(blocks.sourcesOf(change, argumentsAt([path]))).some(({ address }) =>
+      blocks.changesOf(formatConfigResource(address)).some((source) => source.change.action === "create"),
+    );
+  return groupByPaths(leaving, scope).flatMap((old) =>
+    groupByPaths(heirs, (heir) => old.paths.filter((path) => isSettled(heir, path))).flatMap(({ paths, members }) => {
+      const succession = { leaving: old.members, heirs: members };
+      return paths.length === 0 ? [succession] : matchAt(paths, succession);
+    }),
+  );
+}
+
+/** Pair the heirs with the objects whose present values at `paths` they get. */
+function matchAt(paths: readonly Path[], { leaving, heirs }: Succession): readonly Succession[] {
+  const byKey = groupBy(heirs, ({ change }) => keyAt(paths, change.change.after));
+  return [...groupBy(leaving, ({ change }) => keyAt(paths, change.change.before))].flatMap(([key, old]) => {
+    const matching = key === undefined ? undefined : byKey.get(key);
+    return matching === undefined ? [] : [{ leaving: old, heirs: matching }];
+  });
+}
+
+function changedAt(paths: readonly Path[], heirs: readonly ApplyVertex[]): readonly ApplyVertex[] {
+  return heirs.filter(({ change: { change } }) => keyAt(paths, change.after) !== keyAt(paths, change.before));
+}
+
+/** Undefined if the values are unknown, or all null. */
+function keyAt(paths: readonly Path[], object: Value): string | undefined {
+  const parts = paths.map((path) => valueAt(unmarked(object), path) ?? dynamicNull);
+  if (parts.every(({ kind }) => kind === "null") || !parts.every((part) => isWhollyKnown(part))) return undefined;
+  const json = valueToJson(tupleValue(parts), dynamic);
+  return typeof json === "string" ? json : undefined;
+}
+
+interface PathGroup<Step> {
+  readonly paths: readonly Path[];
+  readonly members: Step[];
+}
+
+function groupByPaths<Step>(
+  steps: readonly Step[],
+  pathsOf: (step: Step) => readonly Path[],
+): readonly PathGroup<Step>[] {
+  const groups = new Map<string, PathGroup<Step>>();
+  for (const step of steps) {
+    const paths = pathsOf(step);
+    const key = paths.map((path) => formatPath(path)).join();
+    const group = groups.get(key) ?? { paths, members: [] };
+    groups.set(key, group);
+    group.members.push(step);
+  }
+  return [...groups.values()];
+}
