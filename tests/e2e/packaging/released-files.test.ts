@@ -275,3 +275,58 @@ it("applies a released plan only in its own place", { tags: ["long"] }, async ()
   await run(`-root=dev apply ${saved}`, 1);
   expect(await run(`-root=prod apply ${saved}`)).toContain("1 added");
 });
+
+it("lists and restores released copies of a local state", { tags: ["long"] }, async () => {
+  const { run, read } = copyOf("local-copies");
+  expect(await run("state recover")).toMatch(/2-a793b7.*state mv.*1-288526.*state rm/s);
+  expect(await run("state recover -restore=1-288526")).not.toContain("Warning");
+  expect(read("terraform.tfstate")).toContain("27434d8c-c07b-4e58-a26b-7b96f6192781");
+  await run("plan -detailed-exitcode");
+});
+
+it.skipIf(!haveMoto)("restores a released encrypted copy (needs moto_server)", { tags: ["long"] }, async () => {
+  const { moto, env } = await startBucket();
+  const bucket = path.join(stored, "remote-copies", "bucket");
+  for (const key of readdirSync(bucket))
+    await moto.ask(`/states/env:/blue/${key}`, { method: "PUT", body: readFileSync(path.join(bucket, key)) });
+  const { run } = copyOf("remote-copies", { ...env, TF_WORKSPACE: "blue" });
+  await run("init");
+  await run("state recover -restore=1-aba75a");
+  expect(await run("plan -detailed-exitcode")).toContain("59161848-63b4-49ca-89c6-48152f7217af");
+});
+
+it("checks the fingerprints of a released plan", { tags: ["long"] }, async () => {
+  const { run, read, write } = copyOf("fingerprints");
+  const refusal = await run("apply saved.plan", 1);
+  expect(refusal).toContain("terraform_data.badge");
+  expect(refusal).not.toContain("terraform_data.disk");
+  write({ "terraform.tfstate": read("planned.json") });
+  expect(await run("apply saved.plan")).toContain("0 added, 1 changed, 0 destroyed");
+});
+
+it("applies a released plan of a stage on demand, and destroys the stage", { tags: ["long"] }, async () => {
+  const { run, read, directory } = copyOf("stages");
+  expect(await run(`-root=app@pr-12 apply ${path.join(directory, "stage.plan")}`)).toContain("0 added, 1 changed");
+  await run("destroy -all -root=@pr-12 -auto-approve");
+  for (const root of ["app", "docs"])
+    expect(read(`${root}/terraform.tfstate.d/pr-12/terraform.tfstate`)).not.toContain("terraform_data");
+});
+
+it.each([
+  ["shared-destroy", "delete "],
+  ["late-deletion", "update delete "],
+])("keeps to the lifecycle rule of the released plan %s", { tags: ["long"] }, async (name, calls) => {
+  const { run, read } = copyOf(name);
+  await run("plan");
+  await run("apply saved.plan");
+  expect(read("calls")).toBe(calls);
+});
+
+it("gives a downloaded module the path that a release has stored", { tags: ["long"] }, async () => {
+  const { run, git, write, directory } = copyOf("module-path");
+  for (const line of ["init -q", "add -A", "commit -qm module"]) git(`-C module ${line}`);
+  git("-C repo init -q");
+  write({ "repo/main.tf": `module "db" { source = "git::${pathToFileURL(path.join(directory, "module"))}" }` });
+  await run("-chdir=repo init -all");
+  expect(await run("-chdir=repo -root=@prod plan -detailed-exitcode")).toContain("No changes");
+});

@@ -197,3 +197,26 @@ it.skipIf(!havePostgres)("continues with a released server's rounds, limits and 
   expect([owner.value, disk.value]).toEqual(["b", "31c07a7c-de7f-4adf-9c92-7b31d3aa10fe"]);
   expect((await server.run(secondRound))["next-round-run-id"]).toMatch(/^run-/);
 });
+
+it.skipIf(!havePostgres)("continues with a released server's held run and round files (needs PostgreSQL)", async () => {
+  const server = await restoredServer("server-0.7");
+  const [held, secondRound] = ["run-tmbmNhShLZL3cppv", "run-QAVCxVibySbm4Dze"];
+  const approve = async (id: string) => {
+    expect(await server.settled(id)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${id}/actions/apply`, {});
+    const run = await server.settled(id);
+    expect(run, await server.log(id, "apply")).toMatchObject({ status: "applied" });
+    return run["next-round-run-id"];
+  };
+  expect((await server.send("GET", "/metrics")).text).toMatch(/^landform_half_applied_workspaces 1$/m);
+  expect((await server.api("GET", "/applies/apply-cMxftTcE72bfzbSj")).attributes["resource-additions"]).toBe(1);
+
+  expect(await server.run(held)).toMatchObject({ status: "planned" });
+  await sandbox().run(["server", "-end-restore"], { env: server.readEnvironment("server.env") });
+  await until(async () => (await server.run(held)).status === "applied");
+
+  // Each round's provisioner fails unless it finds the files of the earlier ones.
+  const thirdRound = await approve(secondRound);
+  await approve(thirdRound);
+  expect(await server.log(thirdRound, "apply")).toContain("3 added");
+});

@@ -1,0 +1,1 @@
+lifecycle "cloud_topic.old" { create_before_destroy = true }

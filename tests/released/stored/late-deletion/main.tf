@@ -1,0 +1,4 @@
+resource "cloud_topic" "user" {
+  name   = "user"
+  target = null
+}

@@ -1,0 +1,1 @@
+resource "terraform_data" "setup" { triggers_replace = "${path.module}/setup.sh" }

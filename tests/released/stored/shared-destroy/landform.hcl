@@ -1,0 +1,1 @@
+lifecycle "cloud_topic.twin" { allow_shared_destroy = true }

@@ -1,0 +1,4 @@
+resource "cloud_topic" "kept" {
+  name   = "alerts"
+  target = null
+}

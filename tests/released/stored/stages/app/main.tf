@@ -1,0 +1,3 @@
+variable "size" {}
+resource "terraform_data" "db" { input = "${terraform.workspace}:${var.size}" }
+output "db" { value = terraform_data.db.output }
