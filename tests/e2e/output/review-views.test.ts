@@ -156,6 +156,18 @@ describe.skipIf(!haveTerminal)("in a terminal (needs script)", () => {
     expect(stdout).toContain(`module from ${host} [#####---------------] 1.0 of 4.0 MB`);
   });
 
+  it.each([
+    ["apply", "local_file", 'filename = "main.tf/x"\ncontent = "x"'],
+    ["apply -all", "terraform_data", 'provisioner "local-exec" { command = "exit 1" }'],
+  ])("%s names a failed %s while others go on", async (command, type, body) => {
+    const box = sandbox({
+      "main.tf": `resource "time_sleep" "slow" { create_duration = "120s" }\nresource "${type}" "bad" {\n${body}\n}`,
+    });
+    await box.run(["init"]);
+    const { stdout } = await atTerminal(box, `${command} -auto-approve -no-color`, {}, "errored after");
+    expect(stdout).toMatch(/\.bad: Creation errored after \d+s.*Interrupt received/s);
+  });
+
   it("an apply shows how much is done and what is running", async () => {
     const box = sandbox({
       "main.tf": `resource "terraform_data" "first" {}

@@ -208,7 +208,7 @@ export { formatValue } from "./views/format-value.js";
 export { createJsonLog, type JsonLog } from "./views/json-log.js";
 export { concealSecretOutputs, outputLines, outputOrigins } from "./views/output-lines.js";
 export { planText } from "./views/plan-text.js";
-export { actionInProgress, formatSeconds, progressText } from "./views/progress-text.js";
+export { actionInProgress, failureText, formatSeconds, progressText } from "./views/progress-text.js";
 export { redactedDocument } from "./views/redacted-document.js";
 export { resultLine } from "./views/result-line.js";
 export { loadReviewViews, type ReviewOptions, type ViewOptions } from "./views/review-views.js";

@@ -2,6 +2,7 @@ import { type Diagnostic, renderDiagnostic, type SourceLookup, SourceText } from
 import type { JsonObject, LogLine } from "@landform/json-output";
 import { outputLines, type RemoteRuns } from "@landform/project";
 import type { CommandContext } from "../command.js";
+import { watchedScreen } from "../views/output-mode.js";
 import { terminalText } from "./terminal-text.js";
 
 /** Undefined unless `text` is a line of a `-json` log. */
@@ -25,7 +26,6 @@ const hiddenTypes = [
   "planned_change",
   "resource_drift",
   "refresh_complete",
-  "apply_errored",
   "provision_complete",
   "provision_errored",
 ];
@@ -46,6 +46,8 @@ export function logLineText(
       const { diagnostic, sources } = decodeDiagnostic(objectIn(fields.diagnostic), runs);
       return renderDiagnostic(diagnostic, { sources, style, width });
     }
+    case "apply_errored":
+      return watchedScreen(context) === undefined || context.concise ? "" : `${style.bold(style.red(text))}\n`;
     case "change_summary":
       return phase === "apply" && objectIn(fields.changes).operation !== "plan"
         ? `\n${style.bold(style.green(text))}\n`

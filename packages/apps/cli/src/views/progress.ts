@@ -1,6 +1,6 @@
 import type { EngineEvent } from "@landform/engine";
-import { progressText } from "@landform/project";
-import { both, showsText } from "./output-mode.js";
+import { failureText, progressText } from "@landform/project";
+import { both, showsText, watchedScreen } from "./output-mode.js";
 import type { ViewContext } from "./view-context.js";
 
 /** A listener that reports what happens to each object. */
@@ -10,10 +10,12 @@ export function showProgress(context: ViewContext): (event: EngineEvent) => void
   return showsText(context) ? both(textProgress(context), jsonLog.event) : jsonLog.event;
 }
 
-function textProgress({ terminal, dialect, concise }: ViewContext): (event: EngineEvent) => void {
+function textProgress(context: ViewContext): (event: EngineEvent) => void {
+  const { terminal, dialect, concise } = context;
   if (concise) return () => {};
+  const isWatched = watchedScreen(context) !== undefined;
   return (event) => {
-    const text = progressText(event, dialect, terminal.style);
+    const text = progressText(event, dialect, terminal.style) + (isWatched ? failureText(event, terminal.style) : "");
     if (text !== "") terminal.out(text);
   };
 }

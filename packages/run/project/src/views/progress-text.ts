@@ -14,6 +14,13 @@ export function progressText(event: EngineEvent, dialect: Dialect, style: TextSt
   return line ? `${style.bold(line.subject)}${style.bold(printable(line.text, event, style.enabled))}\n` : "";
 }
 
+/** The line for a failed change, which Terraform does not print. Empty for other events. */
+export function failureText(event: EngineEvent, style: TextStyle): string {
+  if (event.kind !== "applyFailed") return "";
+  const text = `${subjectOf(event)}${done(event.action)} errored after ${formatSeconds(event.elapsedMs)}`;
+  return `${style.bold(style.red(text))}\n`;
+}
+
 const colorSequence = /(\u001b\[[\d;]*m)/;
 
 /** Ids and output come from providers and programs. Only a provisioner's colours may reach the terminal. */
