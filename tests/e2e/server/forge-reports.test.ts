@@ -181,6 +181,33 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
   const tag = async (model, name = "v1") =>
     model.tag(name, await model.commit("main", { "release/main.tf": `# ${name}` }));
 
+  it.each([
+    ["applied", "lost-objects", "## Applied, but objects need attention"],
+    ["failed", "ineffective-update", "## Failed"],
+  ])("reports a run that has %s with the warning %s", async (outcome, kind, title) => {
+    const site = await createSite();
+    const { model } = site;
+    await model.commit("edit", { "a/main.tf": "# new" }, { from: "main" });
+    const pull = await model.openPull("edit");
+    await site.check();
+    await model.merge(pull);
+    await site.check();
+    const [{ id, workspaceId }] = await site.runs();
+    const addresses = ['x.grant["private"]'];
+    const loss = { severity: "warning", summary: "Lost", detail: `Restore ${addresses}.`, extra: { kind, addresses } };
+    await site.change(id, async (change) => {
+      await saveArtifact(change.transaction, await reviewOf(site.database(), id));
+      await change.update({ status: "applying", hasStartedApply: true });
+      await concludeJob(change, { outcome: { kind: outcome, losses: [loss] }, stateId: null });
+    });
+    await site.check();
+    const { body } = model.comments.find((comment) => comment.body.includes(id));
+    expect(body).toContain(title);
+    expect(body).toMatch(/Restore.*x\.grant/);
+    expect(body).not.toContain("private");
+    expect((await findWorkspace(site.database(), workspaceId)).drift).toMatchObject({ status: "drifted", addresses });
+  });
+
   it("writes a run only to the comment of its own pull request", async () => {
     const site = await createSite();
     const { model } = site;

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "./diagnostic.js";
+import { isLossWarning } from "./loss-warning.js";
 
 /** The order in which people see them: warnings before errors, those without a place first, then by file and position. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
@@ -49,7 +50,7 @@ export interface ConsolidatedDiagnostic extends Diagnostic {
 /**
  * Show the first of the diagnostics of these severities that have one summary and tell how many more there are. Those
  * without a place would not say where else to look, and are merged only if they differ in nothing but their note.
- * Failed assertions of `check` blocks are never merged, nor are errors that name a lost object: nothing else records it.
+ * Failed assertions of `check` blocks are never merged, nor are those that name a lost object: nothing else records it.
  */
 export function consolidate(
   diagnostics: readonly Diagnostic[],
@@ -81,8 +82,10 @@ function mergeKeyOf({ severity, summary, detail, subject, extra }: Diagnostic): 
   return `${severity} ${summary}${extra?.kind === "deprecation" ? extra.mergeKey : ""}`;
 }
 
-function standsAlone({ extra }: Diagnostic): boolean {
+function standsAlone(diagnostic: Diagnostic): boolean {
+  const { extra } = diagnostic;
   return (
+    isLossWarning(diagnostic) ||
     extra?.kind === "lostObject" ||
     extra?.kind === "policy" ||
     (extra?.kind === "check" && extra.objectKind === "check")

@@ -30,6 +30,7 @@ export { parseShape, shape } from "./json-shape.js";
 export { formatCount, formatMebibytes, limits } from "./limits.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";
 export { type LogSettings, logSettings } from "./log-settings.js";
+export { isLossWarning, type LossWarning } from "./loss-warning.js";
 export { memoize, once, oncePerKey } from "./memoize.js";
 export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";

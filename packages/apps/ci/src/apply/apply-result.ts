@@ -2,8 +2,9 @@ import type { RootOutcome } from "@landform/multi-root";
 import { markdownCode as code } from "@landform/plan-view/review";
 import { standingLines } from "@landform/project";
 import { formatNameList } from "../report/not-planned.js";
-import { renderReport } from "../report/render-report.js";
+import { appliedTitle, renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
+import { withoutInstanceKeys } from "../report/without-keys.js";
 import { type RecordingRun, withRunErrors } from "../roots/plan-affected.js";
 import type { Refusal } from "./apply-gate.js";
 import type { RootsApply } from "./apply-rounds.js";
@@ -158,11 +159,17 @@ async function buildApplyReport(
     if (held.get(name) === "Failed" || outcome === "failed") return outcome === "denied" ? outcome : "failed";
     return held.has(name) || !isWhole ? "skipped" : "applied";
   };
-  const entries = all.filter(({ name }) => isWanted(name)).map((entry) => ({ ...entry, outcome: outcomeOf(entry) }));
+  const entries = all
+    .filter(({ name }) => isWanted(name))
+    .map((entry) => ({
+      ...entry,
+      outcome: outcomeOf(entry),
+      diagnostics: [...entry.diagnostics, ...withoutInstanceKeys(run.losses.get(entry.name) ?? [])],
+    }));
   const hasFailed = !isWhole || entries.some(({ outcome }) => outcome === "failed" || outcome === "denied");
   const isComplete = !hasFailed && held.size === 0;
   let title = "Waits for another root";
-  if (isComplete) title = apply?.hasStarted ? "Applied" : "Nothing to apply";
+  if (isComplete) title = apply?.hasStarted ? appliedTitle(entries) : "Nothing to apply";
   else if (hasFailed) title = "The apply failed";
   else if (refusals.length > 0) title = "Needs an approval";
   const paragraphs = [

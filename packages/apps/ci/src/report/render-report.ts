@@ -1,4 +1,4 @@
-import { type Diagnostic, formatCount, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, formatCount, hasErrors, isLossWarning } from "@landform/diagnostics";
 import type { StatusState } from "@landform/forge";
 import {
   markdownCode as code,
@@ -76,6 +76,12 @@ export function toReviewedPlan({ name, notes = [], diagnostics, plan }: ReportEn
   return { name, notes, findings: diagnostics, ...(plan && { details: plan }) };
 }
 
+/** A loss does not fail the status, so the title must point to it. */
+export function appliedTitle(entries: readonly ReportEntry[]): string {
+  const hasLoss = entries.some(({ diagnostics }) => diagnostics.some(isLossWarning));
+  return hasLoss ? "Applied, but objects need attention" : "Applied";
+}
+
 function statusAndTitleOf({ entries, diagnostics = [] }: Report): NonNullable<Report["verdict"]> {
   const has = (outcome: ReportOutcome): boolean => entries.some((entry) => entry.outcome === outcome);
   if (has("failed") || hasErrors(diagnostics)) return { state: "failure", title: "Failed" };
@@ -84,7 +90,7 @@ function statusAndTitleOf({ entries, diagnostics = [] }: Report): NonNullable<Re
   if (has("skipped") || has("held back")) return { state: "failure", title: "Not complete" };
   if (has("waiting")) return { state: "success", title: "Planned up to the next round" };
   if (entries.length === 0) return { state: "success", title: "Nothing is affected" };
-  return { state: "success", title: has("applied") && !has("planned") ? "Applied" : "Planned" };
+  return { state: "success", title: has("applied") && !has("planned") ? appliedTitle(entries) : "Planned" };
 }
 
 function diagnosticText({ severity, summary, detail }: Diagnostic): string {

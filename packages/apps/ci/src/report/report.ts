@@ -31,7 +31,7 @@ export interface ReportEntry {
   readonly earlierRounds?: readonly ReportEntry[];
   /** Short sentences about the plan as a whole. */
   readonly notes?: readonly string[];
-  /** Errors and policy results. */
+  /** Errors, policy results, and the losses that an apply has found. */
   readonly diagnostics: readonly Diagnostic[];
 }
 

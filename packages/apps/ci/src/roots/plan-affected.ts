@@ -1,4 +1,4 @@
-import { addToGroup, type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
+import { addToGroup, type Diagnostic, hasErrors, invariant, isLossWarning } from "@landform/diagnostics";
 import {
   initNeededRoots,
   isUnfinished,
@@ -28,18 +28,21 @@ import { checkMissingFiles, findMissingFiles } from "./missing-files.js";
 import { maskSecretsInDrift } from "./outside-secrets.js";
 import { withRemovedRoots } from "./removed-roots.js";
 
-/** A run that also keeps the errors that it reports, by root, for the comment. */
+/** A run that also keeps the errors and losses that it reports, by root, for the comment. */
 export interface RecordingRun extends RootsRun {
   readonly errors: Map<string | undefined, Diagnostic[]>;
+  readonly losses: Map<string | undefined, Diagnostic[]>;
 }
 
 export function runRecordingDiagnostics(run: RootsRun): RecordingRun {
   const errors: RecordingRun["errors"] = new Map();
+  const losses: RecordingRun["losses"] = new Map();
   const report: RootsRun["report"] = (root, diagnostics, sources) => {
     for (const each of diagnostics) if (each.severity === "error") addToGroup(errors, root, each);
+    for (const each of diagnostics.filter(isLossWarning)) addToGroup(losses, root, each);
     run.report(root, diagnostics, sources);
   };
-  return { ...run, report, errors };
+  return { ...run, report, errors, losses };
 }
 
 /** The command that a plan is made for. Only "plan" stops if some roots cannot be initialized or loaded. */

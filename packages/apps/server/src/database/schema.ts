@@ -156,7 +156,7 @@ export type Cancellation = "requested" | "forced";
 export type Phase = "plan" | "apply";
 
 /** A job can neither read nor write `variables`. */
-export type StoredArtifactName = ArtifactName | "variables";
+export type StoredArtifactName = ArtifactName | "variables" | "losses";
 
 /** The counts of a run's plan. */
 export interface RunSummary extends PlanSummary {
@@ -170,8 +170,10 @@ export type ExecutionMode = "remote" | "local" | "agent";
 /** A variable of the root module, or of the environment. */
 export type VariableCategory = "terraform" | "env";
 
-/** The result of the last drift check. */
+/** The result of the last drift check, or the losses that an apply has found since. */
 export interface Drift {
+  /** `runId` is that apply. */
+  readonly isFromApply?: boolean;
   readonly status: "none" | "drifted" | "failed";
   readonly runId: string;
   readonly checkedAt: string;

@@ -24,6 +24,7 @@ import { debugLogs } from "./debug-logs.js";
 import { withGitAccess } from "./git-access.js";
 import { namesTool, packWork, prepareDirectory } from "./job-directory.js";
 import { type LinkedPlan, linkedPlan } from "./linked-plan.js";
+import { lossesAmong } from "./losses.js";
 import { planJson } from "./plan-json.js";
 import {
   type ArtifactName,
@@ -101,11 +102,11 @@ async function execute(
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
   const redacted = await channel.request({ kind: "readArtifact", name: "redacted-json" });
-  const { summary } = await withProgress(channel, redacted.toString(), (onEvent) =>
+  const { summary, warnings } = await withProgress(channel, redacted.toString(), (onEvent) =>
     // The saved plan lacks the ephemeral variables.
     job.project.apply(approved, { onEvent, variableFiles, ...applyOptions(job) }),
   );
-  return { kind: "applied", summary };
+  return { kind: "applied", summary, losses: lossesAmong(warnings) };
 }
 
 function applyOptions({ task, channel, signal }: Job): ApplySettings {
@@ -182,11 +183,17 @@ async function continueApply(
   job.channel.log(
     "\nThe approval covers everything that is left, and the counts below are of that part. Continuing...\n\n",
   );
-  await withProgress(job.channel, plan.redactedJsonText({ secrets: job.task.secrets }), (onEvent) =>
-    job.project.apply(plan, { onEvent, ...applyOptions(job) }),
+  const { warnings } = await withProgress(
+    job.channel,
+    plan.redactedJsonText({ secrets: job.task.secrets }),
+    (onEvent) => job.project.apply(plan, { onEvent, ...applyOptions(job) }),
   );
   const content = contentOf(plan);
-  return { kind: "applied", leftToReplace: content && addressesLeftToReplace(requestedLater, content.plan) };
+  return {
+    kind: "applied",
+    leftToReplace: content && addressesLeftToReplace(requestedLater, content.plan),
+    losses: lossesAmong(warnings),
+  };
 }
 
 async function keepPlan(

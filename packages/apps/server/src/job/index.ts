@@ -4,6 +4,7 @@ import { createSecretMasker } from "@landform/plan";
 import { LandformError } from "landform";
 import { standingLines } from "landform/internal";
 import { executeTask } from "./execute-task.js";
+import { lossesAmong } from "./losses.js";
 import type { Outcome, StoredStanding } from "./protocol.js";
 import { keepFilesForNextJob } from "./round-files.js";
 import { variableAdvice } from "./variable-advice.js";
@@ -28,7 +29,8 @@ export async function runJob(directory: string, input: Readable, output: Writabl
     if (error instanceof LandformError) await keepStanding(error, task.secrets, channel);
     if (isDrained(error))
       channel.log("\nNothing has failed. This worker is shutting down, and another one continues the run.\n");
-    if (!channel.stopSignal.aborted && !isDrained(error)) return { kind: "failed" };
+    if (!channel.stopSignal.aborted && !isDrained(error))
+      return { kind: "failed", losses: error instanceof LandformError ? lossesAmong(error.diagnostics) : [] };
     if (task.action !== "plan" && error instanceof LandformError) await keepFilesForNextJob(directory, channel);
     return { kind: "stopped" };
   });

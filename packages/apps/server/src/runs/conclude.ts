@@ -15,6 +15,7 @@ import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { recoverRun } from "./interrupted-apply.js";
 import { unlocked } from "./locks.js";
+import { recordLosses } from "./losses.js";
 import { endRound } from "./next-round.js";
 import { runPath } from "./notify.js";
 import { changesBeyondPreview, missingChanges, unreviewedChanges } from "./reviewed-changes.js";
@@ -41,7 +42,10 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   if (outcome !== undefined) await keepArtifacts(change, outcome);
   await change.endClaim();
   if (outcome === undefined) return;
-  if (outcome.kind === "applied" && status === "applying") return concludeApply(change, outcome);
+  if (outcome.kind === "applied" && status === "applying") {
+    await concludeApply(change, outcome);
+    return recordLosses(change, outcome.losses);
+  }
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":
@@ -55,7 +59,7 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
     case "failed":
       await recoverRun(change);
       await change.end("errored");
-      return kind === "drift" ? recordDrift(change, undefined) : undefined;
+      return kind === "drift" ? recordDrift(change, undefined) : recordLosses(change, outcome.losses);
     default:
       return unreachable(outcome);
   }

@@ -55,9 +55,11 @@ export async function catchUp(
 export async function fixDrift(transaction: Transaction, { name, drift }: Workspace, token: Token): Promise<Run> {
   const check = drift?.status === "drifted" ? await findRun(transaction, drift.runId) : undefined;
   if (check === undefined) throw new RequestError(409, `No check has found drift in ${name}.`);
+  // An apply's own options, such as `-replace`, could cause the same loss again.
+  const options = drift?.isFromApply ? ordinaryPlan : check.options;
   return createRun(
     transaction,
-    await repetitionOf(transaction, { ...check, kind: "apply", message: "Fix drift" }, token),
+    await repetitionOf(transaction, { ...check, options, kind: "apply", message: "Fix drift" }, token),
   );
 }
 

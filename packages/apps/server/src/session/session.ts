@@ -1,6 +1,13 @@
 import { z } from "zod";
 import type { Frame } from "../job/frames.js";
-import { artifactNames, type JobMessage, mostChangedOutputs, type Outcome, type Task } from "../job/protocol.js";
+import {
+  artifactNames,
+  type JobMessage,
+  lossLimits,
+  mostChangedOutputs,
+  type Outcome,
+  type Task,
+} from "../job/protocol.js";
 import { formatSize, limits } from "../limits.js";
 
 /**
@@ -48,9 +55,20 @@ const count = z.int32().nonnegative();
 const summary = z.object({ add: count, change: count, destroy: count, import: count, forget: count });
 const addresses = z.array(z.string().regex(/^[^\0]{1,10000}$/)).max(10_000);
 
+const loss = z.object({
+  severity: z.literal("warning"),
+  summary: z.string().max(lossLimits.characters),
+  detail: z.string().max(lossLimits.characters),
+  extra: z.object({
+    kind: z.enum(["lost-objects", "ineffective-update"]),
+    addresses: addresses.max(lossLimits.addresses),
+  }),
+});
+const losses = z.array(loss).optional();
+
 const outcome = z.union([
-  z.object({ kind: z.literal("applied"), summary: summary.optional(), leftToReplace: addresses.optional() }),
-  z.object({ kind: z.enum(["failed", "stopped", "paused"]) }),
+  z.object({ kind: z.literal("applied"), summary: summary.optional(), leftToReplace: addresses.optional(), losses }),
+  z.object({ kind: z.enum(["failed", "stopped", "paused"]), losses }),
   z.object({
     kind: z.literal("planned"),
     hasChanges: z.boolean(),

@@ -9,6 +9,7 @@ import {
 } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
+import { readLosses } from "../runs/losses.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents, wasInterrupted } from "../store/run-events.js";
 import { destroyedAddresses } from "../store/run-progress.js";
@@ -24,11 +25,12 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   const review = await readReview(store, id);
   const plan = review?.plan && (await decodeStoredPlan(review.plan));
   const diagnostics = review?.plan ? review.findings : withoutInstanceKeys(review?.findings ?? []);
+  const losses = run.hasStartedApply ? withoutInstanceKeys(await readLosses(store, id)) : [];
   const earlier = await interruptionNotes(store, run, plan);
   const entry = (outcome: ReportOutcome, ...notes: readonly string[]): RunEntry => ({
     outcome,
     plan,
-    diagnostics,
+    diagnostics: [...diagnostics, ...losses],
     notes: [...notes, ...earlier, ...(review?.plan?.notes ?? [])],
   });
   const hasStopped = run.hasStartedApply && (status === "canceled" || status === "errored");

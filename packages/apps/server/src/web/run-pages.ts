@@ -10,6 +10,7 @@ import { cautionsOf } from "../runs/behind/cautions.js";
 import { goingBackWarning } from "../runs/behind/going-back.js";
 import { type Decision, decisions, isPossible, mayDecide } from "../runs/decisions.js";
 import { variablesChangedSince } from "../runs/frozen-variables.js";
+import { readLosses } from "../runs/losses.js";
 import { groupPath, runPath } from "../runs/notify.js";
 import { isRetryable } from "../runs/repeat-run.js";
 import { isConfirmable, isHeldBack, isStartedByCommit } from "../runs/status.js";
@@ -81,6 +82,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
   const configuration = await findConfiguration(database, run.configurationId);
   const goingBack = configuration && (await goingBackWarning(database, workspace, configuration));
   const isToApply = endedAt === null && (run.kind === "apply" || run.kind === "saved");
+  const losses = hasStartedApply ? await readLosses(database, run.id) : [];
   const events = (await listEvents(database, run.id)).filter(({ action }) => !action.endsWith("_queued"));
   const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
       <div><h1>${runTitle(run)} ${statusBadge(run)}</h1>
@@ -93,6 +95,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${isToApply && goingBack === undefined && (await cautionNotice(request))}${isHeldBack(run) && notice("neutral", holdReason ?? "")}
     ${await waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
     ${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
+    ${losses.map(({ summary, detail }) => html`<pre class="notice attention">${summary}\n\n${detail}</pre>`)}
     ${await progressSection(database, run)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
     ${showsPlan && plan}

@@ -164,11 +164,12 @@ function driftNotice(request: WorkspacePageRequest): Html | false {
   const { workspace } = request;
   const { drift } = workspace;
   if (drift === null || drift.status === "none") return false;
-  const check = html`<a href="${runPath(workspace, drift.runId)}">drift check</a>`;
+  const check = html`<a href="${runPath(workspace, drift.runId)}">${drift.isFromApply ? "apply" : "drift check"}</a>`;
   const when = ago(new Date(drift.checkedAt));
   if (drift.status === "failed") return notice("bad", html`The ${check} failed. ${when}`);
   const places = drift.addresses.length > 0 && html` in ${addressList(drift.addresses)}`;
-  return notice("attention", html`The ${check} found changes${places}. ${when}`, fixDriftButton(request));
+  const finding = drift.isFromApply ? "a loss or an ignored update" : "changes";
+  return notice("attention", html`The ${check} found ${finding}${places}. ${when}`, fixDriftButton(request));
 }
 
 export function fixDriftButton(request: WorkspacePageRequest): Html | false {

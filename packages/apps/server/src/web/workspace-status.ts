@@ -34,7 +34,8 @@ export function statusBadges(workspace: Workspace, run: Run | undefined, isHalfA
     staysBehind(workspace) && link(undefined, badge("attention", "Behind")),
     workspace.isRestored && link(undefined, badge("attention", "Held")),
     waitsInGroup && link(undefined, badge("busy", "Catching up")),
-    drift?.status === "drifted" && link(drift.runId, badge("attention", "Drifted")),
+    drift?.status === "drifted" &&
+      link(drift.runId, badge("attention", drift.isFromApply ? "Drifted in its apply" : "Drifted")),
     drift?.status === "failed" && link(drift.runId, badge("bad", "Drift check failed")),
     failedChecks.length > 0 && link(undefined, badge("bad", checks)),
     lockTokenId !== null && link(undefined, badge("neutral", "Locked")),

@@ -1,5 +1,5 @@
 import { compareStrings } from "@landform/cty";
-import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import { type Diagnostic, isLossWarning, type SourceLookup } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { diagnosticDocument } from "../diagnostic-document.js";
 import { formatJson, formatPlainJson } from "../format-json.js";
@@ -56,6 +56,10 @@ export function diagnosticLine(diagnostic: Diagnostic, sources: SourceLookup): L
   return {
     level: isWarning ? "warn" : "error",
     message: `${isWarning ? "Warning" : "Error"}: ${diagnostic.summary}`,
-    fields: { type: "diagnostic", diagnostic: diagnosticDocument(diagnostic, sources) },
+    fields: {
+      type: "diagnostic",
+      diagnostic: diagnosticDocument(diagnostic, sources),
+      ...(isLossWarning(diagnostic) && { loss: diagnostic.extra }),
+    },
   };
 }

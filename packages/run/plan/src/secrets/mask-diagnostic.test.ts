@@ -29,3 +29,10 @@ it("drops the compared values only from a diagnostic that has a secret", () => {
   expect(masked({ compared: ["a", "b"] }).compared).toEqual(["a", "b"]);
   expect(masked({ compared: ["hunter2", "b"], values: [value('is "hunter2"')] })).not.toHaveProperty("compared");
 });
+
+it("masks the addresses of a loss, also those that its detail leaves out", () => {
+  const extra = { kind: "lost-objects", addresses: ['x.grant["correct-horse"]', "x.other"] };
+  const warning = { severity: "warning", summary: "Lost", detail: "Two objects.", extra };
+  const { addresses } = maskDiagnostic(warning, createSecretMasker(["correct-horse"])).extra;
+  expect(addresses).toEqual([expect.not.stringContaining("correct-horse"), "x.other"]);
+});

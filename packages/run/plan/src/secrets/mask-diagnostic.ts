@@ -1,14 +1,17 @@
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, isLossWarning } from "@landform/diagnostics";
 import type { SecretMasker } from "./secret-masker.js";
 
 /** Mask the texts of a diagnostic. One without a secret is returned as it is. */
 export function maskDiagnostic(diagnostic: Diagnostic, { hasSecret, maskMessage }: SecretMasker): Diagnostic {
   const { summary, detail, values, compared: _, ...rest } = diagnostic;
-  if (![summary, detail, ...(values ?? []).map(({ statement }) => statement)].some(hasSecret)) return diagnostic;
+  const loss = isLossWarning(diagnostic) ? diagnostic.extra : undefined;
+  const texts = [summary, detail, ...(loss?.addresses ?? []), ...(values ?? []).map(({ statement }) => statement)];
+  if (!texts.some(hasSecret)) return diagnostic;
   return {
     ...rest,
     summary: hasFixedSummary(diagnostic) ? summary : maskMessage(summary),
     detail: maskMessage(detail),
+    ...(loss && { extra: { ...loss, addresses: loss.addresses.map((address) => maskMessage(address)) } }),
     ...(values && { values: values.map((each) => ({ ...each, statement: maskMessage(each.statement) })) }),
   };
 }

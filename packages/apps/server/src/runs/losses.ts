@@ -1,0 +1,31 @@
+import type { LossWarning } from "@landform/diagnostics";
+import type { Store } from "../database/database.js";
+import { readArtifact, saveArtifact, sealArtifact } from "../store/run-artifacts.js";
+import type { RunChange } from "./change-run.js";
+
+/** The artifact `losses`. */
+interface StoredLosses {
+  readonly version: 1;
+  readonly warnings: readonly LossWarning[];
+}
+
+/**
+ * Keep an apply's losses with its run, and mark the workspace as drifted until a later apply or drift check.
+ * Call this after the run has ended, because the end of an apply clears the drift.
+ */
+export async function recordLosses(change: RunChange, warnings: readonly LossWarning[] = []): Promise<void> {
+  const { transaction, run } = change;
+  if (warnings.length === 0 || !run.hasStartedApply) return;
+  const content = Buffer.from(JSON.stringify({ version: 1, warnings } satisfies StoredLosses));
+  await saveArtifact(transaction, await sealArtifact(transaction.keys, run.id, "losses", content));
+  const addresses = warnings.flatMap(({ extra }) => extra.addresses);
+  await change.updateWorkspace({
+    drift: { status: "drifted", isFromApply: true, runId: run.id, checkedAt: new Date().toISOString(), addresses },
+  });
+}
+
+export async function readLosses(store: Store, runId: string): Promise<readonly LossWarning[]> {
+  const content = await readArtifact(store, runId, "losses");
+  const stored: StoredLosses | undefined = content && JSON.parse(content.toString());
+  return stored?.warnings ?? [];
+}
