@@ -153,6 +153,41 @@ describe.skipIf(!havePostgres)("a failover to a standby (needs PostgreSQL)", () 
     expect([isHeld(), successor.log.at(-1)]).toEqual([true, expect.stringContaining("1 of the servers and workers")]);
   });
 
+  /** Makes each commit wait for a standby that does not exist, until the result is called. */
+  async function stallCommits() {
+    const waitFor = async (name) => {
+      primary.query(`ALTER SYSTEM SET synchronous_standby_names = '${name}'`);
+      primary.query("SELECT pg_reload_conf()");
+      await until(() => primary.query("SHOW synchronous_standby_names").trim() === name);
+      // The checkpointer puts the setting into effect.
+      primary.query("CHECKPOINT");
+    };
+    await waitFor("absent");
+    return () => waitFor("");
+  }
+
+  it("commits independent changes side by side", async () => {
+    const { database } = await startProcess({ checksItself: false });
+    standby.close();
+    const release = await stallCommits();
+    const writes = [..."abcdefghijkl"].map((name) => publishSetting(database, name, ""));
+    const waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%COMMIT'";
+    await until(() => Number(primary.query(waiting)) === 10).finally(release);
+    await Promise.all(writes);
+    expect(primary.query("SELECT sum(writes), min(writes) FROM commit_counters").trim()).toBe("12|1");
+  });
+
+  it("holds for the loss in one counter, however far the others have got", async () => {
+    const { write, settle } = await startProcess();
+    await failOver();
+    await settle();
+    await write();
+    expect(isHeld()).toBe(false);
+    primary.query("UPDATE commit_counters SET writes = CASE WHEN writes > 0 THEN writes - 1 ELSE 100 END");
+    await write();
+    await until(isHeld);
+  });
+
   it("waits for a process that has died, and then holds, although the survivor has lost nothing", async () => {
     const survivor = await startProcess();
     await (await startProcess()).die();

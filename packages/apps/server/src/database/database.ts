@@ -58,7 +58,7 @@ export class Database implements Store {
     this.reserved = { keys, query: connectQueries(pools.reserved) };
     this.connector = connector;
     this.#pools = pools;
-    this.#record = new ProcessRecord(connectQueries(pools.main));
+    this.#record = new ProcessRecord(connectQueries(pools.main), pools.main.options.max);
     this.restoreWatch = new RestoreWatch(this, this.#record, log);
   }
 

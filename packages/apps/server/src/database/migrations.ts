@@ -9,6 +9,7 @@ import { migration8 } from "./migration-8.js";
 import { migration9 } from "./migration-9.js";
 import { migration10 } from "./migration-10.js";
 import { migration11 } from "./migration-11.js";
+import { migration12 } from "./migration-12.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -26,4 +27,5 @@ export const migrations: readonly string[] = [
   migration9,
   migration10,
   migration11,
+  migration12,
 ];

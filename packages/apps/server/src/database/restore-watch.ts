@@ -117,7 +117,7 @@ export class RestoreWatch {
       if (unconfirmed !== 0) await beginRestoreHold(transaction, describeMissingProof(unconfirmed), running);
     }
     await storeIdentity(query, identity);
-    if (!hasOwnWrites) await this.#record.resume(query);
+    if (!hasOwnWrites) await this.#record.storeCounts(query);
     return true;
   }
 

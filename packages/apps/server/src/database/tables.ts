@@ -14,6 +14,11 @@ export interface Tables {
     createdAt: Generated<Date>;
     changes: Generated<object>;
   };
+  commitCounters: {
+    processId: string;
+    slot: number;
+    writes: Generated<number>;
+  };
   configurations: {
     id: string;
     workspaceId: string;
