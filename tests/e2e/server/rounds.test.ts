@@ -68,6 +68,28 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await namesIn(workspace)).toEqual(["mount", "newer", "subnet"]);
   });
 
+  it("starts the next round after its author's token has ended with its copies", async () => {
+    const workspace = await server.workspace();
+    const copy = async (token) =>
+      (await server.api("POST", "/account/tokens", resource({ description: "copy" }), token)).attributes.token;
+    const original = await server.createToken("plan", undefined, "leaver");
+    const child = await copy(original);
+    const grandchild = await copy(child);
+    const discarded = await server.startRun(workspace, main, { rounds: true }, grandchild);
+    await server.settled(discarded);
+    await server.api("POST", `/runs/${discarded}/actions/discard`, undefined, original);
+    const first = await server.startRun(workspace, main, { rounds: true }, child);
+    await server.settled(first);
+    await server.api("DELETE", `/tokens/${(await server.api("GET", "/account/details", undefined, original)).id}`);
+    for (const token of [original, child, grandchild])
+      expect((await server.send("GET", "/api/v2/account/details", { token })).status).toBe(401);
+    await server.api("POST", `/runs/${first}/actions/apply`);
+    expect(await server.settled(await nextRound(first))).toMatchObject({
+      status: "planned",
+      "created-by-name": expect.stringContaining("leaver"),
+    });
+  });
+
   it("passes a round's files to the next, and adds the rounds up", async () => {
     const workspace = await server.workspace();
     const writing = main.replace(

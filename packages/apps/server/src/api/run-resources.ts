@@ -1,11 +1,12 @@
 import { encodeRunOptions } from "@landform/http";
+import type { Store } from "../database/database.js";
 import type { Phase, RunAction } from "../database/schema.js";
 import { inRun } from "../http/finders.js";
 import { type AuthenticatedRequest, existing, param } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
 import { countsOf } from "../runs/counts.js";
-import { isPossible, mayDecide } from "../runs/decisions.js";
+import { isPossible, permittedDecisions } from "../runs/decisions.js";
 import { isStartedByCommit, phaseStatus } from "../runs/status.js";
 import { formatWait, type Wait, waitOfRun } from "../runs/waits.js";
 import { may } from "../security/access.js";
@@ -32,11 +33,13 @@ export async function runResources(
   );
   const waits = new Map<string, Wait | undefined>();
   for (const run of runs) waits.set(run.id, await waitOfRun(database, run, workspace));
+  const possibilities = new Map<string, object>();
+  for (const run of runs) possibilities.set(run.id, await possibilitiesOf(database, run, workspace, token));
   return runs.map((run) => {
     const events = all.filter(({ runId }) => runId === run.id);
     const attributes = {
       ...attributesOf(run, events),
-      ...possibilitiesOf(run, workspace, token),
+      ...possibilities.get(run.id),
       "waiting-for": waitAttribute(waits.get(run.id)),
     };
     const onRequest = { "run-events": async () => events.map(eventResource) };
@@ -85,7 +88,8 @@ function attributesOf(run: Run, events: readonly RunEvent[]): object {
   };
 }
 
-function possibilitiesOf(run: Run, workspace: Workspace, token: Token): object {
+async function possibilitiesOf(store: Store, run: Run, workspace: Workspace, token: Token): Promise<object> {
+  const permitted = await permittedDecisions(store, token, workspace, run);
   return {
     actions: {
       "is-confirmable": isPossible("apply", run),
@@ -94,10 +98,10 @@ function possibilitiesOf(run: Run, workspace: Workspace, token: Token): object {
       "is-force-cancelable": isPossible("force-cancel", run),
     },
     permissions: {
-      "can-apply": mayDecide(token, "apply", workspace, run),
-      "can-discard": mayDecide(token, "discard", workspace, run),
-      "can-cancel": mayDecide(token, "cancel", workspace, run),
-      "can-force-cancel": mayDecide(token, "force-cancel", workspace, run),
+      "can-apply": permitted.includes("apply"),
+      "can-discard": permitted.includes("discard"),
+      "can-cancel": permitted.includes("cancel"),
+      "can-force-cancel": permitted.includes("force-cancel"),
       "can-force-execute": may(token, "admin", { workspace }),
     },
   };

@@ -83,6 +83,7 @@ describe("an approval in advance", () => {
     { title: "only destroy plans have been forbidden", workspace: { allowsDestroy: false } },
     { title: "no token has started the run", run: ofCommit, token: { role: "read" } },
     { title: "its author's groups are confirmed", token: signedIn },
+    { title: "only its author's sign-in has ended", token: { ...signedIn, expiresAt: new Date(0) } },
     { title: "that confirmation has only just become due", token: signedIn, confirmedSecondsAgo: 601 },
   ])("holds if $title", async (given) => {
     expect(await objection(given)).toBeUndefined();
@@ -106,6 +107,11 @@ describe("an approval in advance", () => {
     { title: "the token has been revoked", token: { revokedAt: new Date(0) }, want: lostRight },
     { title: "the token may only plan", token: { role: "plan" }, want: lostRight },
     { title: "the token is for another workspace", token: { workspaceId: "ws-2" }, want: lostRight },
+    {
+      title: "the sign-in has ended, and so has the right",
+      token: { ...signedIn, expiresAt: new Date(0), teams: [] },
+      want: lostRight,
+    },
     { title: "its author has left the team", token: { ...signedIn, teams: [] }, want: lostRight },
     {
       title: "its author's groups are not confirmed",

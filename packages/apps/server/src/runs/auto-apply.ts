@@ -4,7 +4,7 @@ import { isOverdue } from "../store/people.js";
 import type { GroupMember } from "../store/run-groups.js";
 import type { Run } from "../store/runs.js";
 import { publishedSetting } from "../store/settings.js";
-import { findToken } from "../store/tokens.js";
+import { findAuthor } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
 import { cautionsOf } from "./behind/cautions.js";
 import { variablesAddedSince } from "./frozen-variables.js";
@@ -28,7 +28,7 @@ export async function objectionToAutoApply(store: Store, run: Run, workspace: Wo
   if (added.length > 0)
     return `It was planned without ${added.join(", ")}, which ${workspace.name} got after the run was created.`;
   if (run.creatorTokenId === null) return (await cautionsOf(store, [workspace])).get(workspace.id);
-  const token = await findToken(store, run.creatorTokenId);
+  const token = await findAuthor(store, run.creatorTokenId);
   if (token === undefined || !may(token, "apply", { workspace }))
     return `${run.createdBy} approved it in advance, with a token that has since ended or lost the right to apply.`;
   if (token.personId === null) return undefined;

@@ -22,7 +22,7 @@ export interface RunRequest extends Pick<Run, "kind" | "source" | "autoApply" | 
   readonly options: RunOptions;
   readonly variables: RunVariables;
   /** Undefined if the server starts the run. */
-  readonly token: Token | undefined;
+  readonly token: Pick<Token, "id" | "name"> | undefined;
 }
 
 export const ordinaryPlan: RunOptions = { mode: "normal", refresh: true, targets: [], replace: [] };

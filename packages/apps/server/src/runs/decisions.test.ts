@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { standInDatabase } from "../testdata/stand-in-store.js";
-import { decide, mayDecide } from "./decisions.js";
+import { decide, permittedDecisions } from "./decisions.js";
 
 const token = (id, role) => ({ id, name: id, role, organization: "acme", workspaceId: null, teams: [] });
 const workspace = { id: "ws-1", name: "network", organization: "acme", allowsDestroy: true, isRestored: false };
@@ -19,11 +19,27 @@ const planned = {
 
 it.each([
   ["author", "plan", ["discard", "cancel"]],
+  ["author", "read", []],
   ["colleague", "plan", []],
   ["colleague", "apply", ["apply", "discard", "cancel", "force-cancel"]],
-])("a run's %s with the role %s may %j", (id, role, want) => {
-  const all = ["apply", "discard", "cancel", "force-cancel"];
-  expect(all.filter((decision) => mayDecide(token(id, role), decision, workspace, planned))).toEqual(want);
+])("a run's %s with the role %s may %j", async (id, role, want) => {
+  expect(await permittedDecisions(standInDatabase({}), token(id, role), workspace, planned)).toEqual(want);
+});
+
+it.each([
+  [{ personId: "dana" }, { personId: "dana" }, ["discard", "cancel"]],
+  [{ personId: "dana" }, { personId: "eve" }, []],
+  [{ teamId: "web" }, { teamId: "web" }, ["discard", "cancel"]],
+  [{ teamId: "web" }, { teamId: "data" }, []],
+  [{ parentId: "later" }, {}, ["discard", "cancel"]],
+])("after the token of %j has started a run and ended, one of %j may %j", async (author, later, want) => {
+  const store = standInDatabase({
+    tokens: [
+      { id: "author", expiresAt: new Date(0), ...author },
+      { id: "later", ...later },
+    ],
+  });
+  expect(await permittedDecisions(store, token("later", "plan"), workspace, planned)).toEqual(want);
 });
 
 it.each([

@@ -1,9 +1,9 @@
-import type { Database, Transaction } from "../database/database.js";
+import type { Database, Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { may } from "../security/access.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { type Run, unfinishedRuns } from "../store/runs.js";
-import type { Token } from "../store/tokens.js";
+import { haveSameHolder, type Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 import { checkRestoreSeen } from "./check-restore-seen.js";
@@ -18,7 +18,7 @@ export type Decision = (typeof decisions)[number];
 
 interface Rule {
   readonly isPossible: (run: Run) => boolean;
-  /** The run's author may do this without the role `apply`. */
+  /** The run's author may do this with the right to plan. */
   readonly isOpenToAuthor: boolean;
   readonly perform: (change: RunChange, cause: Cause) => Promise<void>;
 }
@@ -34,8 +34,16 @@ export function isPossible(decision: Decision, run: Run): boolean {
   return rules[decision].isPossible(run);
 }
 
-export function mayDecide(token: Token, decision: Decision, workspace: Workspace, run: Run): boolean {
-  return may(token, "apply", { workspace }) || (rules[decision].isOpenToAuthor && run.creatorTokenId === token.id);
+/** What the token may do to the run, whatever its status. A run's author is a person or a team, with any of their tokens. */
+export async function permittedDecisions(
+  store: Store,
+  token: Token,
+  workspace: Workspace,
+  run: Run,
+): Promise<readonly Decision[]> {
+  if (may(token, "apply", { workspace })) return decisions;
+  const isAuthor = may(token, "plan", { workspace }) && (await haveSameHolder(store, token.id, run.creatorTokenId));
+  return isAuthor ? decisions.filter((decision) => rules[decision].isOpenToAuthor) : [];
 }
 
 export interface DecisionRequest {
@@ -55,7 +63,7 @@ export async function decideIn(transaction: Transaction, runId: string, request:
   const change = await RunChange.begin(transaction, runId);
   if (change === undefined) throw new RequestError(404, "The run has been deleted.");
   const { run, workspace } = change;
-  if (!mayDecide(token, decision, workspace, run))
+  if (!(await permittedDecisions(transaction, token, workspace, run)).includes(decision))
     throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
   if (!isPossible(decision, run)) throw impossible(decision, run);
   if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)

@@ -1,7 +1,7 @@
 import type { Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { unfinishedRuns } from "../store/runs.js";
-import { findToken, holderId, type Token } from "../store/tokens.js";
+import { findToken, haveSameHolder, type Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 
 export const unlocked = { lockHolder: null, lockTokenId: null, lockRunId: null, lockReason: "" } as const;
@@ -18,9 +18,8 @@ export async function lockWorkspace(
 }
 
 /** A lock belongs to a person or a team, so it outlasts the token of one login. */
-export async function holdsLock(store: Store, { lockTokenId }: Workspace, { id }: Token): Promise<boolean> {
-  if (lockTokenId === null) return false;
-  return lockTokenId === id || (await holderId(store, lockTokenId)) === (await holderId(store, id));
+export function holdsLock(store: Store, { lockTokenId }: Workspace, { id }: Token): Promise<boolean> {
+  return haveSameHolder(store, id, lockTokenId);
 }
 
 /** Release the lock of the token's holder, or with `force` anybody's. A run's lock ends only with the run. */

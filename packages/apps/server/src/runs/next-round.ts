@@ -3,7 +3,6 @@ import type { Remainder } from "../job/protocol.js";
 import { deleteRoundFiles, hasRoundFiles } from "../store/run-artifacts.js";
 import { memberOfRun, updateMember } from "../store/run-groups.js";
 import { assignRuns, type Run } from "../store/runs.js";
-import { findToken } from "../store/tokens.js";
 import type { RunChange } from "./change-run.js";
 import { createRun } from "./create-run.js";
 import { repetitionOf } from "./repeat-run.js";
@@ -32,10 +31,9 @@ async function startNextRound(change: RunChange, { digest, replace }: Remainder)
   const earlierDigests = [...(run.options.round?.earlierDigests ?? []), digest];
   const firstRunId = run.options.round?.firstRunId ?? run.id;
   try {
-    const token = run.creatorTokenId === null ? undefined : await findToken(transaction, run.creatorTokenId);
-    if (run.creatorTokenId !== null && token === undefined)
-      throw new RequestError(403, `${run.createdBy} started this run with a token that has since ended.`);
-    const same = await repetitionOf(transaction, run, token);
+    // Somebody has approved the apply, so it goes on whatever has become of its author. Their rights count for auto-apply.
+    const author = run.creatorTokenId === null ? undefined : { id: run.creatorTokenId, name: run.createdBy };
+    const same = await repetitionOf(transaction, run, author);
     const next = await createRun(transaction, {
       ...same,
       source: run.source,

@@ -64,7 +64,11 @@ export async function fixDrift(transaction: Transaction, { name, drift }: Worksp
 }
 
 /** The new run has the same files, options and `-var` values, but the workspace's present settings. It waits for approval. */
-export async function repetitionOf(transaction: Transaction, run: Run, token: Token | undefined): Promise<RunRequest> {
+export async function repetitionOf(
+  transaction: Transaction,
+  run: Run,
+  token: RunRequest["token"],
+): Promise<RunRequest> {
   const configuration = await findConfiguration(transaction, run.configurationId);
   if (configuration === undefined) throw new RequestError(409, `The configuration of ${run.id} has been deleted.`);
   return {

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { buildQueries } from "../database/queries.js";
 import { standInStore } from "../testdata/stand-in-store.js";
-import { checkMayIssue, expiryAfter, findToken, findTokenBySecret, hashOf } from "./tokens.js";
+import { checkMayIssue, copyToken, expiryAfter, findAuthor, findToken, findTokenBySecret, hashOf } from "./tokens.js";
 
 it.each([
   { title: "a valid token is found", days: 1, revokedAt: null, want: "dana" },
@@ -23,4 +24,32 @@ it.each([
   const primary = { id: "at-primary", parentId: null, isPrimary: true, expiresAt: expiryAfter(1) };
   const check = checkMayIssue(standInStore({ tokens: [primary] }), { role: "admin", parentId: null, ...token });
   expect(await check.catch((error) => error.status ?? error)).toBe(want);
+});
+
+it.each([
+  { title: "a person's", token: { personId: "dana" }, want: "at-1" },
+  { title: "a team's", token: { teamId: "web" }, want: "at-1" },
+  { title: "a copy of a valid one", token: { parentId: "at-valid" }, want: "at-valid" },
+  { title: "a copy of an expired one", token: { parentId: "at-expired" }, want: undefined },
+  { title: "one with its own role", token: {}, want: undefined },
+  { title: "a person's that was revoked", token: { personId: "dana", revokedAt: new Date(0) }, want: undefined },
+])("the author behind an expired token: $title", async ({ token, want }) => {
+  const tokens = [
+    { id: "at-1", expiresAt: expiryAfter(-1), ...token },
+    { id: "at-valid", expiresAt: expiryAfter(1) },
+    { id: "at-expired", expiresAt: expiryAfter(-1) },
+  ];
+  expect((await findAuthor(standInStore({ tokens }), "at-1"))?.id).toBe(want);
+});
+
+it.each([
+  { asked: undefined, want: "2030-06-01" },
+  { asked: "2030-12-01", want: "2030-06-01" },
+  { asked: "2030-01-01", want: "2030-01-01" },
+])("a copy that is asked to last until $asked expires no later than its original", async ({ asked, want }) => {
+  const query = buildQueries(async (_, values) => ({
+    rows: [{ expiresAt: values.find((each) => each instanceof Date) }],
+  }));
+  const original = { id: "at-1", personId: null, expiresAt: new Date("2030-06-01") };
+  expect((await copyToken({ query }, original, "", asked && new Date(asked))).expiresAt).toEqual(new Date(want));
 });

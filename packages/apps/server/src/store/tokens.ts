@@ -126,6 +126,24 @@ export function findTokenBySecret(store: Store, secret: string): Promise<Token |
   return validTokens(store).select(withRights).where("hash", "=", hashOf(secret)).executeTakeFirst();
 }
 
+/**
+ * The present rights of whoever has started or approved something with this token. A person and a team outlast its expiry,
+ * and so does the original of a copy. Undefined if it has been revoked, because somebody else may have used it.
+ */
+export async function findAuthor(store: Store, id: string): Promise<Token | undefined> {
+  const valid = await findToken(store, id);
+  if (valid !== undefined) return valid;
+  const expired = await unrevokedTokens(store).select(withRights).where("id", "=", id).executeTakeFirst();
+  if (expired?.personId || expired?.teamId) return expired;
+  return expired?.parentId ? findAuthor(store, expired.parentId) : undefined;
+}
+
+/** Whether two tokens belong to one person or team, or have one original. They may have ended. */
+export async function haveSameHolder(store: Store, id: string, otherId: string | null): Promise<boolean> {
+  if (otherId === null) return false;
+  return id === otherId || (await holderId(store, id)) === (await holderId(store, otherId));
+}
+
 /** Also of a token that has ended. */
 export async function holderName(store: Store, id: string): Promise<string | undefined> {
   return (await store.query.selectFrom("tokens").select("name").where("id", "=", id).executeTakeFirst())?.name;
@@ -181,7 +199,11 @@ async function originalOf(store: Store, token: TokenRecord): Promise<TokenRecord
 }
 
 function validTokens(store: Store) {
-  return store.query.selectFrom("tokens").where("revokedAt", "is", null).where("expiresAt", ">", now);
+  return unrevokedTokens(store).where("expiresAt", ">", now);
+}
+
+function unrevokedTokens(store: Store) {
+  return store.query.selectFrom("tokens").where("revokedAt", "is", null);
 }
 
 /** An administrator manages the tokens in their scope, owners those of their organization, and everybody their own. */

@@ -8,7 +8,7 @@ import { type Route, route } from "../http/route.js";
 import { limits } from "../limits.js";
 import { cautionsOf } from "../runs/behind/cautions.js";
 import { goingBackWarning } from "../runs/behind/going-back.js";
-import { type Decision, decisions, isPossible, mayDecide } from "../runs/decisions.js";
+import { type Decision, isPossible, permittedDecisions } from "../runs/decisions.js";
 import { variablesChangedSince } from "../runs/frozen-variables.js";
 import { readLosses } from "../runs/losses.js";
 import { groupPath, runPath } from "../runs/notify.js";
@@ -93,7 +93,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${isConfirmable(run) && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${isToApply && goingBack !== undefined && notice("attention", goingBack)}
     ${isToApply && goingBack === undefined && (await cautionNotice(request))}${isHeldBack(run) && notice("neutral", holdReason ?? "")}
-    ${await waitingNotice(request)} ${await variablesNotice(request)} ${decisionForm(request)}
+    ${await waitingNotice(request)} ${await variablesNotice(request)} ${await decisionForm(request)}
     ${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
     ${losses.map(({ summary, detail }) => html`<pre class="notice attention">${summary}\n\n${detail}</pre>`)}
     ${await progressSection(database, run)}
@@ -141,10 +141,9 @@ const buttons: Readonly<Record<Decision, string>> = {
 };
 
 /** The disabled button is the form's default, so Enter in the comment decides nothing. */
-function decisionForm({ http, run, workspace, token }: RunPageRequest): Html | false {
-  const offered = decisions.filter(
-    (decision) => isPossible(decision, run) && mayDecide(token, decision, workspace, run),
-  );
+async function decisionForm({ http, database, run, workspace, token }: RunPageRequest): Promise<Html | false> {
+  const permitted = await permittedDecisions(database, token, workspace, run);
+  const offered = permitted.filter((decision) => isPossible(decision, run));
   const texts = run.options.mode === "destroy" ? { ...buttons, apply: "Approve and destroy" } : buttons;
   const button = (decision: Decision): Html =>
     html`<button name="endpoint" value="POST /runs/${run.id}/actions/${decision}" class="${decision === "apply" && "primary"}">${texts[decision]}</button>`;

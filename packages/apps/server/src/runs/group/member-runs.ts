@@ -5,7 +5,7 @@ import { createConfiguration, currentConfiguration, saveArchive } from "../../st
 import { findLink } from "../../store/repository-links.js";
 import { type GroupMember, type RunGroup, readGroupFiles } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
-import { findToken } from "../../store/tokens.js";
+import { findAuthor } from "../../store/tokens.js";
 import { settingOf } from "../../store/workspace-settings.js";
 import { type Workspace, workspaceForUpdate } from "../../store/workspaces.js";
 import { startCommitRun } from "../commit-run.js";
@@ -76,7 +76,7 @@ async function startRunAsPerson(
   { member, workspace, purpose }: Subject,
 ): Promise<Run> {
   for (const id of [group.creatorTokenId, member.approverTokenId]) {
-    const token = id === null ? undefined : await findToken(transaction, id);
+    const token = id === null ? undefined : await findAuthor(transaction, id);
     if (token === undefined || !may(token, "plan", { workspace })) continue;
     const allowsAutoApply = workspace.autoApply || standsInForTrigger(member, workspace);
     return createRun(transaction, {
