@@ -1,6 +1,8 @@
-// Compares how many trivial runs a minute one worker finishes with this build and with another. The two take turns.
+// Compares how many trivial runs a minute one worker finishes with this build and with another, and its peak memory.
+// The two take turns. The memory is read from /proc, so this needs Linux.
 // Usage: node bench/server-throughput.mjs OTHER/bin/landform [ROUNDS]
 // Jobs run as other users, so everybody must be able to read both builds.
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { Deployment, range, smallConfiguration } from "../tests/kit/deployment/deployment.mjs";
 import { median } from "../tests/kit/median.mjs";
@@ -13,22 +15,26 @@ if (otherProgram === undefined) {
 
 const runsPerRound = 20;
 let generation = 0;
-const measureOwn = await deploy({});
-const measureOther = await deploy({ program: path.resolve(otherProgram) });
+const ownBuild = await deploy({});
+const otherBuild = await deploy({ program: path.resolve(otherProgram) });
 const ratios = [];
 for (const _ of range(Number(rounds))) {
-  const [own, other] = [await measureOwn(), await measureOther()];
+  const [own, other] = [await ownBuild.measure(), await otherBuild.measure()];
   ratios.push(own / other);
   console.log(`${own.toFixed(0)} runs a minute, and ${other.toFixed(0)} with the other build`);
 }
 const [least, middle, most] = [Math.min(...ratios), median(ratios), Math.max(...ratios)].map((each) => each.toFixed(2));
 console.log(`median ratio ${middle}, from ${least} to ${most}`);
+const [ownPeak, otherPeak] = [ownBuild, otherBuild].map(({ worker }) => peakMebibytes(worker.pid));
+console.log(
+  `the worker's peak is ${ownPeak} MiB, and ${otherPeak} with the other build: ratio ${(ownPeak / otherPeak).toFixed(2)}`,
+);
 process.exit(0);
 
-/** Resolves to a function that measures one round, in runs a minute. */
+/** Resolves to the worker, and a function that measures one round, in runs a minute. */
 async function deploy(options) {
   const deployment = await Deployment.start(options);
-  await deployment.startWorker();
+  const worker = await deployment.startWorker();
   const archive = deployment.pack(smallConfiguration);
   const workspaces = await Promise.all(range(10).map((index) => deployment.createWorkspace(`busy${index}`, archive)));
   const measure = async () => {
@@ -40,5 +46,10 @@ async function deploy(options) {
   };
   // The first round creates the states and opens the connections.
   await measure();
-  return measure;
+  return { worker, measure };
+}
+
+function peakMebibytes(pid) {
+  const [, kibibytes] = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
+  return Math.round(Number(kibibytes) / 1024);
 }
