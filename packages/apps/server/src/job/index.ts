@@ -7,6 +7,7 @@ import { executeTask } from "./execute-task.js";
 import { lossesAmong } from "./losses.js";
 import type { Outcome, StoredStanding } from "./protocol.js";
 import { keepFilesForNextJob } from "./round-files.js";
+import { roundsAdvice } from "./rounds-advice.js";
 import { variableAdvice } from "./variable-advice.js";
 import { WorkerChannel } from "./worker-channel.js";
 
@@ -19,7 +20,9 @@ export async function runJob(directory: string, input: Readable, output: Writabl
     const isPrinted = error instanceof LandformError && channel.hasLogged;
     if (!isPrinted)
       channel.log(`\nError: The run failed\n\n${createSecretMasker(task.secrets).maskMessage(messageOf(error))}\n`);
-    const advice = error instanceof LandformError && variableAdvice(error.diagnostics);
+    const advice =
+      error instanceof LandformError &&
+      (variableAdvice(error.diagnostics) ?? roundsAdvice(error.diagnostics, task.options));
     if (advice) channel.log(`\n${advice}\n`);
     if (task.keepsReview && task.action === "plan") {
       const { storeFailure } = await import("@landform/ci/commands");

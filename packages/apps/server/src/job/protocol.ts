@@ -40,7 +40,7 @@ export interface RoundRecord {
   readonly earlierDigests?: readonly string[];
   readonly remainder?: Remainder | undefined;
   readonly nextRunId?: string;
-  /** The run's client cannot follow rounds, so a plan that needs another one fails. */
+  /** The run's client cannot follow rounds, so what it applies is planned without them. */
   readonly mustBeLast?: boolean;
 }
 

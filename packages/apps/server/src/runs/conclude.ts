@@ -104,6 +104,7 @@ async function pause(change: RunChange): Promise<void> {
 async function concludePlan(change: RunChange, outcome: Planned, { stateId }: JobResult): Promise<void> {
   const { hasChanges, summary, changedAddresses, failedChecks } = outcome;
   const { kind, hasStartedApply, plannedStateId, options } = change.run;
+  // During an upgrade, a server of release 0.7 may have built the job's task, with rounds.
   if (outcome.remainder && options.round?.mustBeLast && kind !== "speculative")
     return change.fail(roundsRefusal.summary, roundsRefusal.detail);
   await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });

@@ -115,9 +115,11 @@ function withArguments({ run: { kind, options } }: Claim, added: CliArguments): 
   const { targets = [], excludes = [], refresh = true, minimalRefresh, rounds } = added;
   // A later round has those replacements that are left among its own.
   const replace = options.round?.previousRunId === undefined ? (added.replace ?? []) : [];
+  // Such a client gets the plan that it would make alone, which leaves nothing to another round.
+  const isSingleRound = options.round?.mustBeLast === true && kind !== "speculative";
   return {
     ...options,
-    rounds: options.rounds ?? rounds,
+    rounds: isSingleRound ? false : (options.rounds ?? rounds),
     targets: [...options.targets, ...targets],
     ...(excludes.length > 0 && { excludes: [...(options.excludes ?? []), ...excludes] }),
     ...(kind !== "drift" && { replace: [...options.replace, ...replace], refresh: options.refresh && refresh }),
