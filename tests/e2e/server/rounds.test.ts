@@ -116,6 +116,36 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await page(`/${workspace.name}/runs/${second}`)).toContain("<h1>Apply (round 2)");
   });
 
+  const provisioned = (name, command, source?) => `resource "terraform_data" "${name}" {
+  ${source ? `for_each = toset([${source}])` : ""}
+  provisioner "local-exec" { command = ${JSON.stringify(command)} }
+}\n`;
+
+  it("keeps links and a generated backend.tf through three rounds, and does not load that file", async () => {
+    const workspace = await server.workspace({ "working-directory": "app" });
+    const check = "./interpreter -c true && cmp backend.txt backend.tf && test ! -e ../.landform-round.json";
+    const files = {
+      "app/cloud.tf": "terraform {\n cloud {}\n}",
+      "app/backend.txt": 'terraform {\n backend "local" {}\n}\nresource "terraform_data" "generated" {}',
+      "app/main.tf":
+        provisioned("a", "ln -s /bin/sh interpreter; cp backend.txt backend.tf") +
+        provisioned("b", check, "terraform_data.a.id") +
+        provisioned("c", check, "values(terraform_data.b)[0].id"),
+    };
+    const first = await server.startRun(workspace, files, { rounds: true, "auto-apply": true });
+    expect((await server.settled(await nextRound(await nextRound(first)))).status).toBe("applied");
+    expect(await namesIn(workspace)).toEqual(["a", "b", "c"]);
+  });
+
+  it("goes on without a file that is too large to pass on", async () => {
+    const files =
+      provisioned("a", "touch note; dd if=/dev/null of=image bs=1048576 seek=3000") +
+      provisioned("b", "test -e note && test ! -e image", "terraform_data.a.id");
+    const first = await server.startRun(await server.workspace(), files, { rounds: true, "auto-apply": true });
+    expect((await server.settled(await nextRound(first))).status).toBe("applied");
+    expect(await server.log(first, "apply")).toContain("It starts without image.");
+  });
+
   it("removes the directory of the first round only after the last", async () => {
     const workspace = await server.workspace();
     const first = await server.startRun(workspace, main, { rounds: true });
@@ -225,6 +255,8 @@ resource "terraform_data" "rule" { for_each = toset([terraform_data.route.id]) }
       for (const argument of ["saved", "-auto-approve"]) {
         const { code, stdout, stderr } = await terraform("apply", argument);
         expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("This client cannot apply in rounds")]);
+        // Its own run is planned without rounds.
+        if (argument !== "saved") expect(stdout + stderr).toContain("Invalid for_each argument");
       }
       expect(server.sql(`SELECT count(*) FROM state_versions WHERE workspace_id = '${workspace.id}'`)).toBe("0");
       expect((await terraform("apply", "-auto-approve", "-target=terraform_data.subnet")).code).toBe(0);

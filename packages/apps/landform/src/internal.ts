@@ -19,5 +19,6 @@ export {
   writerExcerptOf,
 } from "@landform/project";
 export { failedPlans } from "./api/failed-plan.js";
+export { openIgnoring } from "./api/open.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";
 export { contentOf, LandformPlan } from "./api/plan.js";

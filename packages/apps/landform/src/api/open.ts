@@ -6,6 +6,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Backend, defaultWorkspace } from "@landform/backends";
+import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { type Dialect, nameOf } from "@landform/dialect";
 import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
 import { currentWorkspace, unitFileIn } from "@landform/project";
@@ -59,8 +60,13 @@ const openKeys: readonly (keyof OpenOptions)[] = [
  * const { outputs } = await project.apply(plan);
  * await project.close();
  */
-export async function open(options: OpenOptions = {}): Promise<LandformProject> {
-  const settle = () => Call.run({ directory: "." }, options, openKeys, (call) => resolve(call, options));
+export function open(options: OpenOptions = {}): Promise<LandformProject> {
+  return openIgnoring([], options);
+}
+
+/** As `open`, but the root module is loaded without the files that have these names. For the server's jobs. */
+export async function openIgnoring(ignored: readonly string[], options: OpenOptions): Promise<LandformProject> {
+  const settle = () => Call.run({ directory: "." }, options, openKeys, (call) => resolve(call, options, ignored));
   const runner = new Runner(await settle());
   try {
     await runner.queue({ signal: options.signal }, callKeys, async (call) => {
@@ -75,13 +81,13 @@ export async function open(options: OpenOptions = {}): Promise<LandformProject> 
     const mayChange = dialect.followsSavedPlans === true && isAboutVersion(error);
     const isOutdated = mayChange && nameOf((await settle()).project.dialect) !== nameOf(dialect);
     await runner.close();
-    if (isOutdated) return open(options);
+    if (isOutdated) return openIgnoring(ignored, options);
     throw error;
   }
   return new LandformProject(runner);
 }
 
-async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings> {
+async function resolve(call: Call, options: OpenOptions, ignored: readonly string[]): Promise<RunnerSettings> {
   const { program, tracer, secretVariables: variables, secretOutputs: outputs = [] } = options;
   if (program !== undefined && typeof program !== "function")
     call.fail("Invalid option", '"program" must be a function.');
@@ -120,6 +126,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     cliConfig,
     providers: providersOf(call, options, dialect),
     ...(memory && { files: memory.files, fileAccess: memory.fileAccess }),
+    ...(ignored.length > 0 && { disk: diskWithout(directory, ignored) }),
     ...(backend && { backend }),
     ...(environment && { instance: environment.instance }),
     ...(program && { program }),
@@ -128,6 +135,14 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base, environment };
+}
+
+function diskWithout(directory: string, ignored: readonly string[]): ConfigFiles {
+  const list: ConfigFiles["list"] = async (asked) => {
+    const names = await nodeConfigFiles.list(asked);
+    return path.resolve(asked) === directory ? names?.filter((name) => !ignored.includes(name)) : names;
+  };
+  return { ...nodeConfigFiles, list };
 }
 
 function isAboutVersion(error: unknown): boolean {

@@ -1,6 +1,15 @@
 // @module-tag long
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -66,6 +75,16 @@ it("lets no chain of links lead outside", async () => {
   expect(readdirSync(directory)).toEqual(["first", "second"]);
 });
 
+it.each([{ name: "out/x" }, link("out/x", "y"), { name: "out/x", type: "directory" }])(
+  "writes nothing through a job's link: %j",
+  async (header) => {
+    const outside = parent();
+    const archive = await archiveOf(link("out", outside), header);
+    await expect(unpackArchive(archive, parent(), { isFromJob: true })).rejects.toThrow("EEXIST");
+    expect(readdirSync(outside)).toEqual([]);
+  },
+);
+
 it("packs large and small files whole", async () => {
   const [source, target] = [parent(), parent()];
   const files = [0, 1, 300_000, 5, 1_000_000, 7].map((size, index) => [String(index), randomBytes(size)]);
@@ -74,7 +93,7 @@ it("packs large and small files whole", async () => {
   for (const [name, content] of files) expect(readFileSync(`${target}/${name}`).equals(content), name).toBe(true);
 });
 
-it("packs what it unpacks, without excluded files and links that point outside", async () => {
+it("packs what it unpacks, without excluded files", async () => {
   const directory = parent();
   const archive = await archiveOf(
     { name: "./bin/tool", mode: 0o4755 },
@@ -84,8 +103,11 @@ it("packs what it unpacks, without excluded files and links that point outside",
   );
   await unpackArchive(archive, `${directory}/first`);
   symlinkSync("/etc", `${directory}/first/outside`);
-  await unpackArchive(await packDirectory(`${directory}/first`, (name) => name === "skip"), `${directory}/second`);
-  expect(readdirSync(`${directory}/second`)).toEqual(["bin", "größe", "tool"]);
+  await unpackArchive(await packDirectory(`${directory}/first`, (name) => name === "skip"), `${directory}/second`, {
+    isFromJob: true,
+  });
+  expect(readdirSync(`${directory}/second`)).toEqual(["bin", "größe", "outside", "tool"]);
+  expect(readlinkSync(`${directory}/second/outside`)).toBe("/etc");
   expect(readFileSync(`${directory}/second/tool`, "utf8")).toBe("text");
   expect(statSync(`${directory}/second/tool`).mode & 0o7100).toBe(0o100);
 });

@@ -20,8 +20,13 @@ export type ArchiveEntry = { readonly name: string } & (
   | { readonly kind: "link"; readonly target: string }
 );
 
+export interface ArchiveOptions {
+  /** A job has packed the archive for a later job. Its links may point anywhere, as that to a Python environment's interpreter does. */
+  readonly isFromJob?: boolean;
+}
+
 /** The entries of a gzipped tar archive. Throws an `ArchiveError` before it yields one that is not allowed. */
-export async function* readArchiveEntries(archive: Buffer): AsyncGenerator<ArchiveEntry> {
+export async function* readArchiveEntries(archive: Buffer, options: ArchiveOptions = {}): AsyncGenerator<ArchiveEntry> {
   const entries = tar.extract();
   const bytes = createGunzip().on("error", (error) => entries.destroy(error));
   let count = 0;
@@ -35,7 +40,7 @@ export async function* readArchiveEntries(archive: Buffer): AsyncGenerator<Archi
   try {
     for await (const entry of entries) {
       if (++count > limits.archiveEntries) throw new ArchiveError(`it has more than ${limits.archiveEntries} entries`);
-      yield checked(entry.header, entry);
+      yield checked(entry.header, entry, options);
       entry.resume();
     }
   } catch (error) {
@@ -48,13 +53,14 @@ export async function* readArchiveEntries(archive: Buffer): AsyncGenerator<Archi
 }
 
 /** Read an archive to its end without unpacking it. */
-export async function checkArchive(archive: Buffer): Promise<void> {
-  for await (const _ of readArchiveEntries(archive));
+export async function checkArchive(archive: Buffer, options?: ArchiveOptions): Promise<void> {
+  for await (const _ of readArchiveEntries(archive, options));
 }
 
 function checked(
   { name: given, type, mode = 0, size = 0, linkname }: tar.Headers,
   content: AsyncIterable<Buffer>,
+  { isFromJob }: ArchiveOptions,
 ): ArchiveEntry {
   const name = path.posix.normalize(given);
   if (isOutside(name)) throw new ArchiveError(`${JSON.stringify(given)} is outside of the configuration's directory`);
@@ -62,6 +68,7 @@ function checked(
   if (type === "directory") return { kind: "directory", name, permissions };
   if (type === "file") return { kind: "file", name, permissions, isExecutable: (mode & 0o111) !== 0, size, content };
   if (type !== "symlink") throw new ArchiveError(`${JSON.stringify(given)} is no file, directory or symbolic link`);
+  if (linkname && isFromJob) return { kind: "link", name, target: linkname };
   if (!linkname || !staysInside(name, linkname))
     throw new ArchiveError(`the link ${JSON.stringify(given)} points outside of the configuration's directory`);
   return { kind: "link", name, target: path.posix.normalize(linkname) };
@@ -71,7 +78,7 @@ function checked(
  * Once normalized, a target has `..` only at its start, where it climbs real directories. So links that each stay inside
  * cannot be chained to leave.
  */
-export function staysInside(link: string, target: string): boolean {
+function staysInside(link: string, target: string): boolean {
   return !path.posix.isAbsolute(target) && !isOutside(path.posix.join(path.posix.dirname(link), target));
 }
 

@@ -1,23 +1,14 @@
 import { chmodSync, closeSync, mkdirSync, openSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { readArchiveEntries } from "./read-archive.js";
+import { type ArchiveOptions, readArchiveEntries } from "./read-archive.js";
 
 const ownerAccess = { file: 0o400, directory: 0o700 } as const;
-
-interface UnpackOptions {
-  /** For files that a job has written: `ssh`, for one, refuses a key that others can read. The owner always keeps access. */
-  readonly keepsPermissions?: boolean;
-}
 
 /**
  * Unpack into a new directory. Links are created last, so nothing is ever written through one. The calls are synchronous,
  * because a repository has thousands of small files, and the job has nothing else to do.
  */
-export async function unpackArchive(
-  archive: Buffer,
-  directory: string,
-  { keepsPermissions }: UnpackOptions = {},
-): Promise<void> {
+export async function unpackArchive(archive: Buffer, directory: string, options: ArchiveOptions = {}): Promise<void> {
   const links = new Map<string, string>();
   const directories = new Set<string>();
   const makeDirectory = (name: string): void => {
@@ -25,12 +16,13 @@ export async function unpackArchive(
     directories.add(name);
   };
   makeDirectory(directory);
-  for await (const entry of readArchiveEntries(archive)) {
+  for await (const entry of readArchiveEntries(archive, options)) {
     const file = path.join(directory, entry.name);
     makeDirectory(entry.kind === "directory" ? file : path.dirname(file));
     if (entry.kind === "link") links.set(file, entry.target);
     if (entry.kind === "file") await writeContent(file, entry.content, entry.isExecutable ? 0o755 : 0o644);
-    if (keepsPermissions && entry.kind !== "link") chmodSync(file, entry.permissions | ownerAccess[entry.kind]);
+    // `ssh`, for one, refuses a key that others can read. The owner always keeps access.
+    if (options.isFromJob && entry.kind !== "link") chmodSync(file, entry.permissions | ownerAccess[entry.kind]);
   }
   for (const [file, target] of links) symlinkSync(target, file);
 }

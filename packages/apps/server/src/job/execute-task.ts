@@ -1,13 +1,6 @@
 import path from "node:path";
-import {
-  type ApplySettings,
-  type LandformPlan,
-  type LandformProject,
-  type OpenOptions,
-  open,
-  type PlanSettings,
-} from "landform";
-import { addressesLeftToReplace, contentOf, findTiedChanges } from "landform/internal";
+import type { ApplySettings, LandformPlan, LandformProject, OpenOptions, PlanSettings } from "landform";
+import { addressesLeftToReplace, contentOf, findTiedChanges, openIgnoring } from "landform/internal";
 import { withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
@@ -52,7 +45,7 @@ const mostAddresses = 100;
 
 /** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
 export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
-  const prepared = await prepareDirectory(root, task, channel);
+  const { generatedCode, ...prepared } = await prepareDirectory(root, task, channel);
   const choosesTool =
     task.action === "plan" && task.options.isToolOpen === true && (await namesTool(root, prepared.directory, task));
   // Even a recovery may need the credentials, for the key of an encrypted state.
@@ -70,17 +63,20 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
       outputFormat: task.outputFormat,
     };
     // Before anything is refused or installed.
-    const recovery = task.action === "continue" || task.action === "recover" ? await recover(options) : [];
+    const recovery =
+      task.action === "continue" || task.action === "recover" ? await recover(options, generatedCode) : [];
     if (task.action === "recover") return { kind: "stopped" };
     if (task.problems.length > 0) throw new Error(task.problems.join("\n\n"));
     const signal = channel.stopSignal;
     const project = await withCachedProviders(prepared.directory, task, channel, () =>
-      withGitAccess(root, task, () => open({ ...options, init: task.cliArguments.init ?? {}, signal })),
+      withGitAccess(root, task, () =>
+        openIgnoring(generatedCode, { ...options, init: task.cliArguments.init ?? {}, signal }),
+      ),
     );
     if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
-  if (outcome.kind === "applied" && task.keepsFiles) await keepFilesForNextRound(root, channel);
+  if (outcome.kind === "applied" && task.keepsFiles) await keepFilesForNextRound(root, task.secrets, channel);
   return choosesTool && outcome.kind === "planned" ? { ...outcome, namesTool: true } : outcome;
 }
 
@@ -122,8 +118,8 @@ async function keepReach(directory: string, { workingDirectory }: Task, channel:
   await channel.request({ kind: "writeArtifact", name: "reach" }, Buffer.from(JSON.stringify(reach)));
 }
 
-async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> {
-  return (await open({ ...options, init: false })).state.recover();
+async function recover(options: OpenOptions, generatedCode: readonly string[]): Promise<LandformPlan["warnings"]> {
+  return (await openIgnoring(generatedCode, { ...options, init: false })).state.recover();
 }
 
 function createPlan(job: Job, options: RunOptions): Promise<LandformPlan> {

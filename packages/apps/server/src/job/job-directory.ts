@@ -5,9 +5,11 @@ import { writeInPlace } from "@landform/system";
 import type { OpenOptions } from "landform";
 import { chooseDialect, dialectNamed, nameOfDialect } from "landform/dialects";
 import { packDirectory } from "../archive/pack-directory.js";
+import { type Packed, packWithinLimits } from "../archive/pack-within-limits.js";
 import { unpackArchive } from "../archive/unpack-archive.js";
 import { type DialectName, pinnedDialect } from "../dialect-names.js";
 import { runVariablesIn } from "../environment/special-variables.js";
+import { listCode, recordUploadedCode, takeUploadedCode } from "./generated-code.js";
 import type { Task, TaskVariable } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -31,11 +33,15 @@ interface Inputs {
   readonly runVariables?: Task["env"];
   /** Paths start at `work`. Version 1 has only paths. */
   readonly variableFiles: NonNullable<OpenOptions["variableFiles"]>;
+  /** The root module's configuration files in the upload. Releases before 0.8 did not list them. */
+  readonly uploadedCode?: readonly string[];
 }
 
 export type PreparedProject = Pick<OpenOptions, "dialect" | "variableFiles" | "policies" | "env"> & {
   readonly directory: string;
   readonly workspace: string;
+  /** The configuration files in `directory` that earlier jobs have added. */
+  readonly generatedCode: readonly string[];
 };
 
 /** Fill the empty directory `root`, and return the options that open the project in it. */
@@ -47,14 +53,15 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   if (task.action === "plan") await prepareWork(work, task, await channel.request({ kind: "readConfiguration" }));
   else
     await unpackArchive(await channel.request({ kind: "readArtifact", name: "directory" }), work, {
-      keepsPermissions: true,
+      isFromJob: true,
     });
-  const inputs: Inputs = JSON.parse(await readFile(path.join(work, "inputs.json"), "utf8"));
+  const inputs = await readInputs(root);
   const inferred = inputs.isInferred && inputs.dialect && dialectNamed(inputs.dialect);
   const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
   const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
     directory,
+    generatedCode: (await listCode(directory)).filter((name) => inputs.uploadedCode?.includes(name) === false),
     workspace: inputs.workspace ?? task.workspace,
     dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
     variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
@@ -68,8 +75,16 @@ export function packWork(root: string): Promise<Buffer> {
 }
 
 /** The uploaded files as they are now, in the form of an upload. */
-export function packConfiguration(root: string): Promise<Buffer> {
-  return packDirectory(path.join(root, "work", "configuration"), isLeftBehind);
+export async function packConfiguration(root: string, channel: WorkerChannel): Promise<Packed> {
+  const directory = path.join(root, "work", "configuration");
+  const { workingDirectory, uploadedCode } = await readInputs(root);
+  if (uploadedCode !== undefined) await recordUploadedCode(directory, workingDirectory, uploadedCode);
+  const readOriginal = (): Promise<Buffer> => channel.request({ kind: "readConfiguration" });
+  return packWithinLimits({ directory, isExcluded: isLeftBehind, readOriginal });
+}
+
+async function readInputs(root: string): Promise<Inputs> {
+  return JSON.parse(await readFile(path.join(root, "work", "inputs.json"), "utf8"));
 }
 
 /** Providers are installed again from the lock file. */
@@ -100,7 +115,7 @@ async function prepareWork(
 ): Promise<void> {
   const directory = path.join(work, "configuration", workingDirectory);
   const isLaterRound = options.round?.previousRunId !== undefined;
-  await unpackArchive(archive, path.join(work, "configuration"), { keepsPermissions: isLaterRound });
+  await unpackArchive(archive, path.join(work, "configuration"), { isFromJob: isLaterRound });
   if (!existsSync(directory))
     throw new Error(`The upload lacks the workspace's working directory, ${workingDirectory}.`);
   for (const [name, file] of Object.entries(cliConfigFiles(env, directory)))
@@ -115,6 +130,9 @@ async function prepareWork(
   );
   const variableFiles = [...filesOf("workspace"), ...flags, ...filesOf("run"), ...filesOf("priority")];
   const dialect = withRelease(await dialectOfRun(options, env, directory, path.join(work, "configuration")), options);
+  const recordedCode = isLaterRound
+    ? await takeUploadedCode(path.join(work, "configuration"), workingDirectory)
+    : undefined;
   const inputs: Inputs = {
     version: 2,
     ...dialect,
@@ -122,6 +140,7 @@ async function prepareWork(
     workspace,
     runVariables: runVariablesIn(env),
     variableFiles,
+    uploadedCode: recordedCode ?? (await listCode(directory)),
   };
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }

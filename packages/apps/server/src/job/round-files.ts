@@ -1,17 +1,29 @@
-import { messageOf } from "@landform/diagnostics";
+import { abridge, messageOf } from "@landform/diagnostics";
+import { createSecretMasker } from "@landform/plan";
 import { checkArchive } from "../archive/read-archive.js";
 import { packConfiguration, packWork } from "./job-directory.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
-/** Pass on what a finished apply has written. Rejects if that fails, because the next round would use outdated files. */
-export async function keepFilesForNextRound(root: string, channel: WorkerChannel): Promise<void> {
+/**
+ * Pass on what a finished apply has written, except for what is too large. Rejects if nothing can be passed on, because the
+ * next round would use outdated files.
+ */
+export async function keepFilesForNextRound(
+  root: string,
+  secrets: readonly string[],
+  channel: WorkerChannel,
+): Promise<void> {
   try {
-    await channel.request({ kind: "writeArtifact", name: "files" }, await packConfiguration(root));
+    const { archive, omitted } = await packConfiguration(root, channel);
+    await channel.request({ kind: "writeArtifact", name: "files" }, archive);
+    if (omitted.length === 0) return;
+    const names = createSecretMasker(secrets).maskMessage(abridge(omitted, 20).join(", "));
+    channel.log(
+      `\nWarning: Some files are too large for the next round\n\nIt starts without ${names}. Write large files outside of the configuration, or delete them after use.\n`,
+    );
   } catch (error) {
     const problem = "This round is applied, but its files cannot be passed to the next";
-    throw new Error(
-      `${problem}. Keep large files outside of the configuration, and apply again.\n\n${messageOf(error)}`,
-    );
+    throw new Error(`${problem}. Apply again to continue.\n\n${messageOf(error)}`);
   }
 }
 
@@ -20,7 +32,7 @@ export async function keepFilesForNextJob(root: string, channel: WorkerChannel):
   try {
     const archive = await packWork(root);
     // It replaces the plan's archive, so the next job must be able to unpack it.
-    await checkArchive(archive);
+    await checkArchive(archive, { isFromJob: true });
     await channel.request({ kind: "writeArtifact", name: "directory" }, archive);
   } catch {
     channel.log("\nWarning: The files that this apply has written cannot be passed to the next worker\n");
