@@ -8,7 +8,7 @@ import {
   renderSharedChanges,
   tallyOf,
 } from "@landform/plan-view/review";
-import { entriesOfRounds } from "./entry-rounds.js";
+import { entriesOfAttempts } from "./entry-rounds.js";
 import { entryTable } from "./entry-table.js";
 import { markdownLink } from "./link.js";
 import type { Report, ReportEntry, ReportOutcome } from "./report.js";
@@ -28,9 +28,9 @@ const leastPlanLength = 2_000;
  * (at most a third of the limit), then errors and destructions, then collapsed diffs.
  */
 export function renderReport(given: Report, limit: number): RenderedReport {
-  const report = { ...given, entries: given.entries.flatMap(entriesOfRounds) };
+  const report = { ...given, entries: given.entries.flatMap(entriesOfAttempts) };
   const { commit, entries, url, paragraphs = [], diagnostics = [] } = report;
-  const { state, title } = report.verdict ?? statusAndTitleOf(report);
+  const { state, title } = report.verdict ?? statusAndTitleOf(given);
   const totals = formatTotals(report);
   const introduction = [
     `## ${title}`,

@@ -29,6 +29,8 @@ export interface ReportEntry {
   readonly applied?: Readonly<Record<"add" | "change" | "destroy", number>> | undefined;
   /** The rounds that were applied before `plan`, oldest first. */
   readonly earlierRounds?: readonly ReportEntry[];
+  /** The applies of the same commit before this one, oldest first. They do not affect the status. */
+  readonly earlierAttempts?: readonly ReportEntry[];
   /** Short sentences about the plan as a whole. */
   readonly notes?: readonly string[];
   /** Errors, policy results, and the losses that an apply has found. */

@@ -34,19 +34,22 @@ export const configurationRoutes: readonly Route[] = [
     return sendPage(request, page, (items) => items.map((each) => configurationResource(each)));
   }),
   route("POST /workspaces/:workspace/configuration-versions", "plan", inWorkspace, async (request) => {
-    const { database, workspace } = request;
+    const { database, workspace, token } = request;
     const given = await readResource(request, { attributes, relationships: {} });
     if (!given.speculative && (await findLink(database, workspace.id)))
       throw new RequestError(
         422,
         `${workspace.name} applies only what is in its repository. Set speculative, or push.`,
       );
+    const trustOfApplier = given["auto-queue-runs"] ? "trusted" : "staged";
     const configuration = await createConfiguration(database, {
       workspaceId: workspace.id,
       isSpeculative: given.speculative,
       isProvisional: given.provisional,
       queuesRun: given["auto-queue-runs"],
       ingress: null,
+      uploadedBy: token.name,
+      trust: may(token, "apply", { workspace }) ? trustOfApplier : "untrusted",
     });
     // Only its creator learns the URL, so nobody else can put files into their run.
     return send(request, configurationResource(configuration, signedUrl(request, "uploads", configuration.id)), 201);

@@ -6,9 +6,10 @@ import { RequestError } from "../errors.js";
 import { withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, forbidden } from "../http/route.js";
 import type { RunOptions } from "../job/protocol.js";
-import { currentInputs, type RunRequest } from "../runs/create-run.js";
+import { followedInputs, newestInputs } from "../runs/approved/choose-inputs.js";
+import type { RunRequest } from "../runs/create-run.js";
 import { may } from "../security/access.js";
-import { type Configuration, findConfiguration } from "../store/configurations.js";
+import { findConfiguration } from "../store/configurations.js";
 import { newestCommit } from "../vcs/connect-workspace.js";
 import { linkedId, only, readResource } from "./read-document.js";
 import { isClientWithoutRounds } from "./round-clients.js";
@@ -50,7 +51,7 @@ type RunCall = AuthenticatedRequest & NonNullable<Awaited<ReturnType<typeof inRe
 export async function runRequestOf(request: RunCall): Promise<RunRequest> {
   const { given, token, workspace } = request;
   const mayApply = may(token, "apply", { workspace });
-  const { configuration, variables } = await configurationOf(request);
+  const { configuration, variables, follows } = await inputsOf(request);
   const kind =
     given["plan-only"] || configuration.isSpeculative ? "speculative" : given["save-plan"] ? "saved" : "apply";
   if (kind !== "speculative" && given["terraform-version"] !== undefined)
@@ -64,22 +65,25 @@ export async function runRequestOf(request: RunCall): Promise<RunRequest> {
     autoApply,
     message: given.message,
     configuration,
+    follows: given.variables.length === 0 ? follows : undefined,
+    approvesConfiguration:
+      kind === "apply" && given["auto-apply"] === true && given["configuration-version"] !== undefined,
     options: optionsOf(request),
     variables: [...byKey.values()],
     token,
   };
 }
 
-async function configurationOf({
+async function inputsOf({
   database,
   workspace,
   given,
-}: RunCall): Promise<{ readonly configuration: Configuration } & Pick<RunRequest, "variables">> {
+}: RunCall): Promise<Pick<RunRequest, "configuration" | "variables" | "follows">> {
   const id = given["configuration-version"];
   if (id === undefined) {
     const newest = await newestCommit(database, workspace, given["plan-only"]);
-    if (newest) return { configuration: newest, variables: [] };
-    return currentInputs(database, workspace, given["prefer-applied"]);
+    if (given["prefer-applied"]) return followedInputs(database, workspace, newest ? "staged" : "approved", newest);
+    return newest ? { configuration: newest, variables: [] } : newestInputs(database, workspace);
   }
   const configuration = await findConfiguration(database, id);
   if (configuration?.workspaceId !== workspace.id)

@@ -10,6 +10,7 @@ import { migration9 } from "./migration-9.js";
 import { migration10 } from "./migration-10.js";
 import { migration11 } from "./migration-11.js";
 import { migration12 } from "./migration-12.js";
+import { migration13 } from "./migration-13.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -28,4 +29,5 @@ export const migrations: readonly string[] = [
   migration10,
   migration11,
   migration12,
+  migration13,
 ];

@@ -11,7 +11,7 @@ export interface Schema extends Omit<Tables, keyof Narrowed>, Narrowed {}
 
 interface Narrowed {
   auditEvents: Narrow<Tables["auditEvents"], { changes: SettingChanges }>;
-  configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus; ingress: Ingress }>;
+  configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus; ingress: Ingress; trust: Trust }>;
   forgeConnections: Narrow<Tables["forgeConnections"], { kind: ForgeKind }>;
   groupFiles: Narrow<Tables["groupFiles"], { ingress: Ingress }>;
   groupMembers: Narrow<Tables["groupMembers"], { outcome: MemberOutcome }>;
@@ -35,6 +35,7 @@ interface Narrowed {
       options: RunOptions;
       cancellation: Cancellation;
       summary: RunSummary;
+      follows: FollowedInputs;
       inputs: Inputs;
     }
   >;
@@ -83,6 +84,18 @@ export type WebhookFormat = (typeof webhookFormats)[number];
 
 /** `archived`: the files have been deleted. */
 export type ConfigurationStatus = "pending" | "uploaded" | "archived";
+
+/**
+ * Who stands behind a configuration.
+ * - `staged`: somebody who may apply has uploaded it, and nobody has started a run for it. A trigger may apply it.
+ * - `trusted`: somebody who may apply has uploaded it for a run, or has approved it.
+ * - `untrusted`: neither. A commit starts so, and its pull request or a person approves it.
+ * - `declined`: its plan was discarded, or its apply was canceled.
+ */
+export type Trust = "staged" | "trusted" | "untrusted" | "declined";
+
+/** What the server chooses for a run: the workspace's approved inputs, or rather a `staged` upload or commit that is newer. */
+export type FollowedInputs = "approved" | "staged";
 
 /** The commit that a configuration comes from. */
 export interface Ingress {

@@ -30,6 +30,8 @@ export interface Tables {
     isProvisional: Generated<boolean>;
     currentSince: Date | null;
     ingress: object | null;
+    uploadedBy: string | null;
+    trust: Generated<string>;
   };
   forgeConnections: {
     id: string;
@@ -315,6 +317,7 @@ export interface Tables {
     groupId: string | null;
     poolNames: Generated<readonly string[]>;
     workerIds: Generated<readonly string[]>;
+    follows: string | null;
   };
   settings: {
     name: string;
@@ -499,5 +502,7 @@ export interface Tables {
     outputDigests: object | null;
     isRestored: Generated<boolean>;
     statusFlags: GeneratedAlways<number>;
+    approvedRunId: string | null;
+    isHalfApplied: Generated<boolean>;
   };
 }

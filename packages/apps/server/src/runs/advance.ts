@@ -1,5 +1,6 @@
 import type { Transaction } from "../database/database.js";
 import { memberOfRun } from "../store/run-groups.js";
+import { renewInputs } from "./approved/choose-inputs.js";
 import { RunChange } from "./change-run.js";
 import { chosenWorkers } from "./chosen-workers.js";
 import { isWithTokenWorker } from "./claim.js";
@@ -24,6 +25,7 @@ export async function advanceRun(transaction: Transaction, runId: string, workfl
   if (status === "pending" || status === "confirmed") {
     const needsLock = kind === "apply" || status === "confirmed";
     if (needsLock && !(await change.takeLock())) return { kind: "wait" };
+    if (status === "pending") await renewInputs(change);
     await change.moveTo(status === "pending" ? "plan_queued" : "apply_queued");
     if (pool?.workerCount === 0) await change.log(`Waiting for a worker of the pool ${pool.name}. None is running.\n`);
   }

@@ -17,6 +17,7 @@ import {
   type WorkspaceChanges,
   workspaceOfRunForUpdate,
 } from "../store/workspaces.js";
+import { recordOutcome } from "./approved/record.js";
 import { recordEnd } from "./behind/record.js";
 import { finalSummary, logTotalOfRounds } from "./counts.js";
 import { unlocked } from "./locks.js";
@@ -77,7 +78,10 @@ export class RunChange {
       for (const other of await unfinishedRuns(this.transaction, this.workspace, ["pending", "confirmed"]))
         await this.transaction.wake(other.workflowId);
     }
-    if (kind === "apply" || kind === "saved") await recordEnd(this.transaction, this.workspace, this.run);
+    if (kind === "apply" || kind === "saved") {
+      await recordOutcome(this);
+      await recordEnd(this.transaction, this.workspace, this.run);
+    }
     await this.announce(cause);
   }
 

@@ -7,6 +7,7 @@ import { recordEvent } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
 import { holdsLease } from "../store/workers.js";
 import { findWorkspace, type Workspace } from "../store/workspaces.js";
+import { recordApproval } from "./approved/record.js";
 import type { RunChange } from "./change-run.js";
 import { chosenWorkers } from "./chosen-workers.js";
 import { hold } from "./conclude.js";
@@ -99,7 +100,10 @@ async function start(change: RunChange): Promise<Claim["action"] | undefined> {
   }
   await change.moveTo("applying", {}, { hasStartedApply: true });
   await cancelDriftChecks(change);
-  if (plannedStateId === change.workspace.stateVersionId) return "apply";
+  if (plannedStateId === change.workspace.stateVersionId) {
+    await recordApproval(change);
+    return "apply";
+  }
   await change.fail("Saved plan is stale", "The state has changed since this plan was made. Create a new plan.");
   return undefined;
 }

@@ -8,6 +8,7 @@ import { recordEvent, wasInterrupted } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { findRun } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
+import { missingApproval } from "./approved/missing-approval.js";
 import { hasAutoApply, objectionToAutoApply } from "./auto-apply.js";
 import { recordOutputs } from "./behind/record.js";
 import type { RunChange } from "./change-run.js";
@@ -151,7 +152,8 @@ export async function approveOrWait(change: RunChange, member: GroupMember | und
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
   if (!hasAutoApply(change.run, change.workspace, member)) return change.moveTo("planned");
-  const objection = await objectionToAutoApply(change.transaction, change.run, change.workspace);
+  const objection =
+    (await missingApproval(change)) ?? (await objectionToAutoApply(change.transaction, change.run, change.workspace));
   if (objection !== undefined) return hold(change, objection);
   const { tag } = (await findConfiguration(change.transaction, change.run.configurationId))?.ingress ?? {};
   if (creatorTokenId === null) await recordAutomaticApply(change.transaction, change.run, change.workspace);

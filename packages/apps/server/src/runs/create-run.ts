@@ -1,11 +1,12 @@
 import { dialectNamed } from "landform/dialects";
 import type { Store, Transaction } from "../database/database.js";
+import type { FollowedInputs } from "../database/schema.js";
 import { type DialectName, pinnedDialect } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import type { RunOptions } from "../job/protocol.js";
-import { type Configuration, currentConfiguration, findConfiguration } from "../store/configurations.js";
-import { findRun, insertRun, type Run, type RunVariables, readRunVariables } from "../store/runs.js";
+import { type Configuration, setTrust } from "../store/configurations.js";
+import { findRun, insertRun, type Run, type RunVariables } from "../store/runs.js";
 import { toolOfState } from "../store/state-file.js";
 import { readWriterExcerpt } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
@@ -21,26 +22,15 @@ export interface RunRequest extends Pick<Run, "kind" | "source" | "autoApply" | 
   /** With the dialect of the client, if that is known. */
   readonly options: RunOptions;
   readonly variables: RunVariables;
+  /** Set if the server has chosen the configuration and the variables. It chooses again when the run's turn comes. */
+  readonly follows?: FollowedInputs | undefined;
+  /** Its author has named the configuration and asked for auto-apply, and so is its approver. */
+  readonly approvesConfiguration?: boolean;
   /** Undefined if the server starts the run. */
   readonly token: Pick<Token, "id" | "name"> | undefined;
 }
 
 export const ordinaryPlan: RunOptions = { mode: "normal", refresh: true, targets: [], replace: [] };
-
-/** What a run gets that names no configuration. If that is the one that was applied last, its variables come with it. */
-export async function currentInputs(
-  store: Store,
-  { id, name, appliedRunId }: Workspace,
-  prefersApplied = false,
-): Promise<Pick<RunRequest, "configuration" | "variables">> {
-  const applied = await findRun(store, appliedRunId);
-  const configuration = await (prefersApplied && applied
-    ? findConfiguration(store, applied.configurationId)
-    : currentConfiguration(store, id));
-  if (configuration === undefined) throw new RequestError(422, `${name} has no configuration version. Upload one.`);
-  const isRepeated = applied?.configurationId === configuration.id;
-  return { configuration, variables: isRepeated ? await readRunVariables(store, applied.id) : [] };
-}
 
 export function checkDestroyAllowed({ name, allowsDestroy }: Workspace, { mode }: RunOptions): void {
   if (mode === "destroy" && !allowsDestroy)
@@ -49,7 +39,7 @@ export function checkDestroyAllowed({ name, allowsDestroy }: Workspace, { mode }
 
 /** Store a run and queue its workflow. It writes nothing before it throws a `RequestError`. */
 export async function createRun(transaction: Transaction, request: RunRequest): Promise<Run> {
-  const { configuration, variables, token, message, source } = request;
+  const { configuration, variables, token, message, source, follows = null } = request;
   const workspace = await workspaceForUpdate(transaction, configuration.workspaceId);
   if (workspace.executionMode === "local")
     throw new RequestError(422, `${workspace.name} has the execution mode "local", so it only stores a state.`);
@@ -58,7 +48,7 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   checkDestroyAllowed(workspace, request.options);
   const kind = configuration.isSpeculative ? "speculative" : request.kind;
   const options = { ...request.options, ...(await dialectOptions(transaction, workspace, request.options)) };
-  const subject = { id: newId("run"), workspaceId: workspace.id, configurationId: configuration.id };
+  const subject = { id: newId("run"), workspaceId: workspace.id, configurationId: configuration.id, follows };
   const author = {
     createdBy: token?.name ?? (kind === "drift" ? "schedule" : source === "tfe-run-trigger" ? "trigger" : "repository"),
     creatorTokenId: token?.id ?? null,
@@ -69,6 +59,9 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
     { ...subject, ...author, kind, source, options, autoApply, message },
     variables,
   );
+  if (request.approvesConfiguration) await setTrust(transaction, configuration.id, "trusted");
+  // The upload now has a run of its own, whose approval a trigger must not anticipate.
+  else if (follows === null) await setTrust(transaction, configuration.id, "trusted", "staged");
   await freezeVariables(transaction, run.id, workspace);
   const change = new RunChange(transaction, workspace, run);
   const warnings = await runWarnings(transaction, workspace, options);

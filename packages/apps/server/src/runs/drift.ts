@@ -2,8 +2,7 @@ import type { Database, Store, Transaction } from "../database/database.js";
 import { now } from "../database/expressions.js";
 import type { Drift } from "../database/schema.js";
 import { RequestError } from "../errors.js";
-import { findConfiguration } from "../store/configurations.js";
-import { deleteEndedDriftChecks, findRun, type Run, readRunVariables, unfinishedRuns } from "../store/runs.js";
+import { deleteEndedDriftChecks, findRun, type Run, unfinishedRuns } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import {
   effectiveDriftSeconds,
@@ -12,24 +11,28 @@ import {
   type Workspace,
   workspaceForUpdate,
 } from "../store/workspaces.js";
+import { followedInputs } from "./approved/choose-inputs.js";
 import { RunChange } from "./change-run.js";
 import { createRun, ordinaryPlan } from "./create-run.js";
 import { notify } from "./notify.js";
 
-/** Plan the configuration that was applied last, with the variables of that run. Any change in that plan is drift. */
+/** Plan the approved inputs. Any change in that plan is drift. */
 export async function startDriftCheck(transaction: Transaction, workspace: Workspace, token?: Token): Promise<Run> {
-  const { appliedRunId, lockRunId, resourceCount } = workspace;
-  const applied = await findRun(transaction, appliedRunId);
-  const configuration = applied && (await findConfiguration(transaction, applied.configurationId));
-  if (applied === undefined || configuration === undefined || resourceCount === 0)
+  const { name, appliedRunId, lockRunId, resourceCount, isHalfApplied } = workspace;
+  if (isHalfApplied)
+    throw new RequestError(
+      409,
+      `${name} is half applied, so a plan would show unfinished work as drift. Finish the apply first.`,
+    );
+  if (appliedRunId === null || resourceCount === 0)
     throw new RequestError(409, "No run has created objects in this workspace, so nothing can drift.");
   if ((await findRun(transaction, lockRunId))?.hasStartedApply)
     throw new RequestError(409, `${lockRunId} is being applied. Check for drift when it has ended.`);
   const [running] = await unfinishedChecks(transaction, workspace);
   if (running !== undefined) return running;
-  const variables = await readRunVariables(transaction, applied.id);
+  const inputs = await followedInputs(transaction, workspace, "approved");
   const request = { kind: "drift", source: "tfe-api", autoApply: false, message: "Drift check" } as const;
-  return createRun(transaction, { ...request, configuration, options: ordinaryPlan, variables, token });
+  return createRun(transaction, { ...request, ...inputs, options: ordinaryPlan, token });
 }
 
 /** Start the scheduled checks that are due. A locked workspace stays due. */

@@ -1,10 +1,11 @@
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
-import { findRun, type Run, readRunVariables } from "../store/runs.js";
+import { type Run, readRunVariables } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
-import { createRun, currentInputs, ordinaryPlan, type RunRequest } from "./create-run.js";
+import { followedInputs } from "./approved/choose-inputs.js";
+import { createRun, ordinaryPlan, type RunRequest } from "./create-run.js";
 import { startWithDependents } from "./group/start-with-dependents.js";
 import { messageWithoutRound } from "./rounds.js";
 
@@ -32,16 +33,15 @@ export async function retryRun(
   return isInGroup ? startWithDependents(transaction, request) : createRun(transaction, request);
 }
 
-/** Plan the `newest` commit of a workspace, or else its current upload, together with the workspaces that depend on it. */
+/** Plan the `newest` commit of a workspace, or else its approved inputs, together with the workspaces that depend on it. */
 export async function catchUp(
   transaction: Transaction,
   workspace: Workspace,
   newest: Configuration | undefined,
   token: Token,
 ): Promise<Run> {
-  const inputs = newest ? { configuration: newest, variables: [] } : await currentInputs(transaction, workspace);
   return startWithDependents(transaction, {
-    ...inputs,
+    ...(await followedInputs(transaction, workspace, "staged", newest)),
     kind: "apply",
     source: "tfe-api",
     autoApply: false,
@@ -51,24 +51,17 @@ export async function catchUp(
   });
 }
 
-/** Start an apply of what the drift check planned, which need not be the newest upload. */
-export async function fixDrift(transaction: Transaction, { name, drift }: Workspace, token: Token): Promise<Run> {
-  const check = drift?.status === "drifted" ? await findRun(transaction, drift.runId) : undefined;
-  if (check === undefined) throw new RequestError(409, `No check has found drift in ${name}.`);
-  // An apply's own options, such as `-replace`, could cause the same loss again.
-  const options = drift?.isFromApply ? ordinaryPlan : check.options;
-  return createRun(
-    transaction,
-    await repetitionOf(transaction, { ...check, options, kind: "apply", message: "Fix drift" }, token),
-  );
+/** Start an apply of the approved inputs, which the drift check has planned. */
+export async function fixDrift(transaction: Transaction, workspace: Workspace, token: Token): Promise<Run> {
+  if (workspace.drift?.status !== "drifted")
+    throw new RequestError(409, `No check has found drift in ${workspace.name}.`);
+  const inputs = await followedInputs(transaction, workspace, "approved");
+  const request = { kind: "apply", source: "tfe-api", autoApply: false, message: "Fix drift" } as const;
+  return createRun(transaction, { ...request, ...inputs, options: ordinaryPlan, token });
 }
 
 /** The new run has the same files, options and `-var` values, but the workspace's present settings. It waits for approval. */
-export async function repetitionOf(
-  transaction: Transaction,
-  run: Run,
-  token: RunRequest["token"],
-): Promise<RunRequest> {
+export async function repetitionOf(transaction: Transaction, run: Run, token: Token | undefined): Promise<RunRequest> {
   const configuration = await findConfiguration(transaction, run.configurationId);
   if (configuration === undefined) throw new RequestError(409, `The configuration of ${run.id} has been deleted.`);
   return {

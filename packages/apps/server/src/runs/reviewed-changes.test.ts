@@ -42,7 +42,7 @@ async function runChange({ run, shownRun, workspace, pulls = [{}], shown = revie
       pullPlans: plans,
     }),
     run: { id: "run-merge", ...both, ...ofCommit, ...run },
-    workspace: { id: "ws-1", appliedRunId: null, ...workspace },
+    workspace: { id: "ws-1", ...workspace },
   };
 }
 
@@ -106,23 +106,12 @@ describe("the run of a merge", () => {
 });
 
 describe("without a pull request", () => {
-  const triggered = { source: "tfe-run-trigger" };
-  const unapplied = "The commit 3f2a9c1 has not been applied before.";
-  const lastApplied = (configurationId) => ({
-    workspace: { appliedRunId: "run-shown" },
-    shownRun: { configurationId },
-  });
-
   it.each([
     { title: "an upload needs no review", run: { configurationId: "cv-upload" } },
     { title: "a person's run needs no review", run: { source: "tfe-api", creatorTokenId: "at-1" } },
     { title: "a tag needs no review", run: { configurationId: "cv-tag" } },
     { title: "a push that waits anyway gets no reason", run: { autoApply: false } },
-    { title: "a trigger that waits anyway gets no reason", run: { ...triggered, autoApply: false } },
-    { title: "a trigger may repeat the applied commit", run: triggered, ...lastApplied("cv-same-commit") },
-    { title: "a trigger waits after an older commit", run: triggered, ...lastApplied("cv-older"), want: unapplied },
-    { title: "a trigger waits after an upload", run: triggered, ...lastApplied("cv-upload"), want: unapplied },
-    { title: "a trigger waits if nothing has been applied", run: triggered, want: unapplied },
+    { title: "a trigger needs no review", run: { source: "tfe-run-trigger" } },
   ])("$title", async ({ want, ...given }) => {
     expect(await unreviewedChanges(await runChange({ pulls: [], ...given }))).toBe(want);
   });

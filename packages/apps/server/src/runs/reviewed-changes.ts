@@ -17,14 +17,12 @@ const mostAddresses = 20;
 
 /**
  * Why a plan of a repository's commit must not be applied unless a person approves it. Undefined if it may be, and for
- * a run that a person or a tag has started.
+ * a run that a person, a trigger or a tag has started.
  */
 export async function unreviewedChanges(change: RunChange): Promise<string | undefined> {
   const { transaction, run, workspace } = change;
   const { commit, tag } = (await findConfiguration(transaction, run.configurationId))?.ingress ?? {};
-  if (commit === undefined || run.creatorTokenId !== null) return undefined;
-  if (!isStartedByCommit(run)) return run.autoApply ? unappliedCommit(change, commit) : undefined;
-  if (tag !== undefined) return undefined;
+  if (commit === undefined || tag !== undefined || !isStartedByCommit(run)) return undefined;
   const { previousRunId } = run.options.round ?? {};
   // The pull request or a person has approved the previous round, with the changes that it deferred.
   if (previousRunId !== undefined)
@@ -92,11 +90,4 @@ export async function missingChanges({ transaction, run, workspace }: RunChange)
       return `The changes that pull request ${number} showed are no longer planned. Check that they have been made.`;
   }
   return undefined;
-}
-
-/** Another workspace's trigger must not apply a commit that has been held back. */
-async function unappliedCommit({ transaction, workspace }: RunChange, commit: string): Promise<string | undefined> {
-  const applied = await findRun(transaction, workspace.appliedRunId);
-  const last = applied && (await findConfiguration(transaction, applied.configurationId));
-  return last?.ingress?.commit === commit ? undefined : `The commit ${commit.slice(0, 7)} has not been applied before.`;
 }

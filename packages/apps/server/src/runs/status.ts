@@ -38,6 +38,11 @@ export function isStartedByCommit({ source, creatorTokenId }: Run): boolean {
   return source === "tfe-configuration-version" && creatorTokenId === null;
 }
 
+/** It plans changes for all objects: it has no `-target`, `-exclude` or `-refresh-only`. */
+export function isWhole({ options: { mode, targets, excludes = [] } }: Run): boolean {
+  return mode !== "refresh-only" && targets.length + excludes.length === 0;
+}
+
 export type PhaseStatus = "pending" | "queued" | "running" | "finished" | "errored" | "canceled" | "unreachable";
 
 const activeStatuses: Readonly<Record<Phase, Partial<Record<RunStatus, PhaseStatus>>>> = {

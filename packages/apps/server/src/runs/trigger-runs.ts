@@ -2,8 +2,9 @@ import { RequestError } from "../errors.js";
 import { findGroup, type GroupMember, memberOfRun, updateMember } from "../store/run-groups.js";
 import { listRunTriggers } from "../store/run-triggers.js";
 import { markRestored, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { followedInputs } from "./approved/choose-inputs.js";
 import type { RunChange } from "./change-run.js";
-import { createRun, currentInputs, ordinaryPlan } from "./create-run.js";
+import { createRun, ordinaryPlan } from "./create-run.js";
 import { loadGroup } from "./group/load-group.js";
 import { transitiveDependenciesOf } from "./group/progress.js";
 
@@ -31,7 +32,7 @@ export async function triggerRun(change: RunChange, workspaceId: string, workspa
     // If the source repeats an apply, this trigger has fired before too.
     if (source.isRestored) await markRestored(transaction, [workspaceId]);
     const started = await createRun(transaction, {
-      ...(await currentInputs(transaction, workspace)),
+      ...(await followedInputs(transaction, workspace, "staged")),
       kind: "apply",
       source: "tfe-run-trigger",
       autoApply: workspace.autoAppliesTriggered,

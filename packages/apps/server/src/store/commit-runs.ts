@@ -18,7 +18,7 @@ export async function runsOfCommit(
   commit: string,
 ): Promise<readonly Run[]> {
   const found = await ofCommit(store, workspaceIds, commit)
-    .select(["runs.id", "runs.workspaceId", "runs.status", "source"])
+    .select(["runs.id", "runs.workspaceId", "runs.status", "source", "options"])
     .where("source", "<>", "tfe-run-trigger")
     .orderBy("position")
     .execute();
@@ -26,12 +26,30 @@ export async function runsOfCommit(
   for (const run of found) {
     const earlier = chosen.get(run.workspaceId);
     const isOpen = earlier === undefined || ["errored", "canceled", "discarded"].includes(earlier.status);
-    if (isOpen || run.source === "tfe-configuration-version") chosen.set(run.workspaceId, run);
+    const isNextRound = earlier?.options.round?.nextRunId === run.id;
+    if (isOpen || isNextRound || run.source === "tfe-configuration-version") chosen.set(run.workspaceId, run);
   }
   return findRuns(
     store,
     Array.from(chosen.values(), ({ id }) => id),
   );
+}
+
+/** The runs of a commit in the workspace of `run` that came before it and have begun to apply. Oldest first. */
+export async function earlierApplies(store: Store, run: Run, commit: string): Promise<readonly Run[]> {
+  const found = await store.query
+    .selectFrom("configurations")
+    .innerJoin("runs", "configurationId", "configurations.id")
+    .select("runs.id")
+    .where("configurations.workspaceId", "=", run.workspaceId)
+    .where("ingress", "is not", null)
+    .where((eb) => eb(eb.ref("ingress", "->>").key("commit"), "=", commit))
+    .where(sql<boolean>`has_started_apply AND options ->> 'mode' <> 'refresh-only'`)
+    .where("position", "<", store.query.selectFrom("runs").select("position").where("id", "=", run.id))
+    .orderBy("position")
+    .execute();
+  const ids = found.map(({ id }) => id);
+  return (await findRuns(store, ids)).toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
 }
 
 /** The workspaces in which the arrival of a commit on their branch has started a run. Connecting to it does not count. */

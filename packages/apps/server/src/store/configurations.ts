@@ -1,11 +1,12 @@
 import { type ExpressionBuilder, expressionBuilder } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf, now, secondsAgo } from "../database/expressions.js";
-import type { ConfigurationStatus, Ingress, Schema } from "../database/schema.js";
+import type { ConfigurationStatus, Ingress, Schema, Trust } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { limits } from "../limits.js";
 import { countRows } from "./count-rows.js";
+import { holdsStandingInputs } from "./last-applies.js";
 import { limitTo, type Page, type PageRequest } from "./pages.js";
 
 /** One upload of a workspace's files. The API calls it a configuration version. */
@@ -21,9 +22,15 @@ export interface Configuration {
   readonly queuesRun: boolean;
   /** Null for an upload. */
   readonly ingress: Ingress | null;
+  /** The name of a token. Null for a commit, and for an old upload that the audit log lacks. */
+  readonly uploadedBy: string | null;
+  readonly trust: Trust;
   /** For a commit, when it has reached the workspace. */
   readonly createdAt: Date;
 }
+
+type Authorship = Pick<Configuration, "uploadedBy" | "trust">;
+type NewConfiguration = Omit<Configuration, "id" | "status" | "createdAt" | keyof Authorship> & Partial<Authorship>;
 
 const selected = [
   "id",
@@ -33,6 +40,8 @@ const selected = [
   "isProvisional",
   "queuesRun",
   "ingress",
+  "uploadedBy",
+  "trust",
   "createdAt",
 ] as const;
 
@@ -64,6 +73,39 @@ export const currentConfigurationId = expressionBuilder<Schema, "workspaces">()
 export function currentConfiguration(store: Store, workspaceId: string): Promise<Configuration | undefined> {
   const id = store.query.selectFrom("workspaces").select(currentConfigurationId.as("id")).where("id", "=", workspaceId);
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
+}
+
+/** The newest staged upload, unless it is older than `standing` or than another configuration that has been applied. */
+export function stagedUpload(
+  { query }: Store,
+  workspaceId: string,
+  standing: Configuration | undefined,
+): Promise<Configuration | undefined> {
+  return query
+    .selectFrom("configurations")
+    .select(selected)
+    .where("workspaceId", "=", workspaceId)
+    .where("trust", "=", "staged")
+    .where("status", "=", "uploaded")
+    .where("currentSince", ">", standing?.createdAt ?? new Date(0))
+    .where(({ not, exists, selectFrom }) => {
+      const laterApplies = selectFrom("configurations as later")
+        .innerJoin("runs", "runs.configurationId", "later.id")
+        .select("runs.id")
+        .where("later.workspaceId", "=", workspaceId)
+        .whereRef("later.currentSince", ">", "configurations.currentSince")
+        .where("runs.hasStartedApply", "=", true);
+      return not(exists(laterApplies));
+    })
+    .orderBy("currentSince", "desc")
+    .limit(1)
+    .executeTakeFirst();
+}
+
+/** With `from`, a configuration that has another trust by now keeps it. */
+export async function setTrust({ query }: Store, id: string, trust: Trust, from?: Trust): Promise<void> {
+  const update = query.updateTable("configurations").set({ trust }).where("id", "=", id);
+  await (from === undefined ? update : update.where("trust", "=", from)).execute();
 }
 
 /** The commit of each workspace's current configuration, by the workspace's ID. */
@@ -120,16 +162,14 @@ function isUnused({ not, exists, selectFrom, and }: ExpressionBuilder<Schema, "c
     .innerJoin("runs", "runs.workspaceId", "workspaces.id")
     .select("runs.id")
     .whereRef("configurationId", "=", "configurations.id")
-    .where((eb) => eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId")));
+    .where((eb) =>
+      eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId")).or(holdsStandingInputs("runs")),
+    );
   return and([not(exists(asCurrent)), not(exists(inRuns))]);
 }
 
 /** `since` is its place among the workspace's configurations, if it is stored later than it has arrived. */
-export function createConfiguration(
-  store: Store,
-  settings: Omit<Configuration, "id" | "status" | "createdAt">,
-  since?: Date,
-): Promise<Configuration> {
+export function createConfiguration(store: Store, settings: NewConfiguration, since?: Date): Promise<Configuration> {
   return store.query
     .insertInto("configurations")
     .values({

@@ -1,6 +1,7 @@
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
+import type { Run } from "./runs.js";
 
 /**
  * The IDs of those workspaces that have failed since their last successful run: an apply has stopped halfway, or the plan of
@@ -8,6 +9,8 @@ import { anyOf } from "../database/expressions.js";
  */
 export async function failedWorkspaces({ query }: Store, ids: readonly string[]): Promise<readonly string[]> {
   if (ids.length === 0) return [];
+  // A targeted or refresh-only run succeeds without finishing the work.
+  const isUnfinished = sql`is_half_applied AND ${holdsStandingInputs("runs")}`;
   const found = await query
     .selectFrom("workspaces")
     .leftJoin("runs as applied", "applied.id", "workspaces.appliedRunId")
@@ -16,7 +19,7 @@ export async function failedWorkspaces({ query }: Store, ids: readonly string[])
     .where("workspaces.id", "=", anyOf(ids))
     .where("runs.kind", "in", ["apply", "saved"])
     .where("runs.status", "in", ["errored", "canceled"])
-    .where(sql<boolean>`runs.ended_at > coalesce(applied.ended_at, '-infinity')`)
+    .where(sql<boolean>`(runs.ended_at > coalesce(applied.ended_at, '-infinity') OR ${isUnfinished})`)
     .where(sql<boolean>`(runs.has_started_apply OR runs.status = 'errored' AND behind ->> 'commit' IS NOT NULL)`)
     .distinct()
     .execute();
@@ -57,4 +60,30 @@ export function lastStartedApply(
     .orderBy("endedAt", "desc")
     .limit(1)
     .executeTakeFirst();
+}
+
+/** The applies that have changed something after `run` has ended, apart from destroys and refreshes. Newest first. */
+export async function appliesSince(
+  { query }: Store,
+  workspaceId: string,
+  run: Run | undefined,
+): Promise<readonly Pick<Run, "id" | "configurationId">[]> {
+  if (run?.endedAt === null) return [];
+  return query
+    .selectFrom("runs")
+    .select(["id", "configurationId"])
+    .where("workspaceId", "=", workspaceId)
+    .where("endedAt", ">", run?.endedAt ?? new Date(0))
+    .where(sql<boolean>`has_started_apply AND options ->> 'mode' = 'normal'`)
+    .where(sql<boolean>`(status = 'applied' OR EXISTS (SELECT FROM run_progress WHERE run_id = runs.id))`)
+    .orderBy("endedAt", "desc")
+    .execute();
+}
+
+/** For a query that joins `workspaces`: the run under `alias` has the approved inputs, or has been applied after that one. */
+export function holdsStandingInputs(alias: string): RawBuilder<boolean> {
+  const run = sql.table(alias);
+  const approvedEnd = sql`(SELECT ended_at FROM runs AS approved WHERE approved.id = approved_run_id)`;
+  return sql`(${run}.id = approved_run_id
+    OR ${run}.has_started_apply AND ${run}.ended_at > coalesce(${approvedEnd}, '-infinity'))`;
 }

@@ -114,3 +114,9 @@ export async function destroyedAddresses(store: Store, runId: string): Promise<r
     .execute();
   return rows.map(({ address }) => address);
 }
+
+/** Whether an apply has got as far as its objects. */
+export async function hasProgress({ query }: Store, runId: string): Promise<boolean> {
+  const first = query.selectFrom("runProgress").select("runId").where("runId", "=", runId).limit(1);
+  return (await first.executeTakeFirst()) !== undefined;
+}

@@ -2,7 +2,15 @@ import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import { z } from "zod";
 import type { Store, Transaction } from "../database/database.js";
 import { anyOf, contains } from "../database/expressions.js";
-import type { Cancellation, RunKind, RunSource, RunStatus, RunSummary, Schema } from "../database/schema.js";
+import type {
+  Cancellation,
+  FollowedInputs,
+  RunKind,
+  RunSource,
+  RunStatus,
+  RunSummary,
+  Schema,
+} from "../database/schema.js";
 import type { RunOptions } from "../job/protocol.js";
 import type { Holder } from "../security/access.js";
 import type { Changes } from "./changes.js";
@@ -15,6 +23,8 @@ export interface Run {
   readonly id: string;
   readonly workspaceId: string;
   readonly configurationId: string;
+  /** Null if the run keeps the configuration and variables that it was created with. */
+  readonly follows: FollowedInputs | null;
   readonly kind: RunKind;
   readonly source: RunSource;
   readonly status: RunStatus;
@@ -56,6 +66,7 @@ export type NewRun = Pick<
   | "id"
   | "workspaceId"
   | "configurationId"
+  | "follows"
   | "kind"
   | "source"
   | "options"
@@ -73,6 +84,7 @@ const selected = [
   "id",
   "workspaceId",
   "configurationId",
+  "follows",
   "kind",
   "source",
   "status",
@@ -134,12 +146,12 @@ export async function poolsOfRuns(store: Store, ids: readonly string[]): Promise
   return new Map(rows.map(({ id, poolId }) => [id, poolId]));
 }
 
-/** The first or the last run of a configuration, apart from drift checks. */
-export function runOfConfiguration(store: Store, id: string, which: "first" | "last"): Promise<Run | undefined> {
+/** The last run of a configuration, apart from drift checks. */
+export function lastRunOfConfiguration(store: Store, id: string): Promise<Run | undefined> {
   return selectRuns(store)
     .where("configurationId", "=", id)
     .where("kind", "<>", "drift")
-    .orderBy("position", which === "first" ? "asc" : "desc")
+    .orderBy("position", "desc")
     .limit(1)
     .executeTakeFirst();
 }
@@ -239,7 +251,7 @@ export async function assignRuns(store: Store, groupId: string, runIds: readonly
 }
 
 export async function insertRun(store: Store, run: NewRun, variables: RunVariables): Promise<Run> {
-  const sealed = await store.keys.seal(`variables ${run.id}`, JSON.stringify(variables));
+  const sealed = await sealVariables(store, run.id, variables);
   return store.query
     .insertInto("runs")
     .values({ ...run, workflowId: run.id, variables: sealed })
@@ -254,6 +266,11 @@ export function updateRun(store: Store, { id }: Run, changes: Changes<Run>): Pro
     .where("id", "=", id)
     .returning(selected)
     .executeTakeFirstOrThrow();
+}
+
+export async function saveRunVariables(store: Store, id: string, variables: RunVariables): Promise<void> {
+  const sealed = await sealVariables(store, id, variables);
+  await store.query.updateTable("runs").set({ variables: sealed }).where("id", "=", id).execute();
 }
 
 export async function readRunVariables(store: Store, id: string): Promise<RunVariables> {
@@ -277,4 +294,8 @@ export async function deleteEndedDriftChecks(store: Store, { id, workspaceId }: 
 
 function selectRuns(store: Store) {
   return store.query.selectFrom("runs").select(selected);
+}
+
+function sealVariables({ keys }: Store, id: string, variables: RunVariables): Promise<Buffer> {
+  return keys.seal(`variables ${id}`, JSON.stringify(variables));
 }

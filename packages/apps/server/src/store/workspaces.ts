@@ -63,8 +63,12 @@ export interface Workspace extends WorkspaceSettings {
   readonly resourceCount: number;
   /** Not a drift check. */
   readonly latestRunId: string | null;
-  /** The last run that left the state matching its configuration. Drift checks repeat its plan. */
+  /** The last apply that has succeeded or found nothing to change, whole or not. */
   readonly appliedRunId: string | null;
+  /** The last whole apply that was approved, even if it has failed. Its configuration and variables are the approved inputs. */
+  readonly approvedRunId: string | null;
+  /** An apply has stopped halfway or has left a round to do, and no whole apply has succeeded since. */
+  readonly isHalfApplied: boolean;
   readonly runCount: number;
   /** The organization's `assessments-enforced`. */
   readonly isDriftEnforced: boolean;
@@ -145,6 +149,8 @@ const selected = [
   "resourceCount",
   "latestRunId",
   "appliedRunId",
+  "approvedRunId",
+  "isHalfApplied",
   "runCount",
   "drift",
   "behind",

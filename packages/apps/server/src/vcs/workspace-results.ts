@@ -4,6 +4,7 @@ import type { Store } from "../database/database.js";
 import { runPath } from "../runs/notify.js";
 import { earlierRounds } from "../runs/rounds.js";
 import { waitOfRun } from "../runs/waits.js";
+import { earlierApplies } from "../store/commit-runs.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
@@ -60,7 +61,7 @@ export async function reportOf(
     const url = shown && serverUrl + runPath(workspace, shown.id);
     const omitted = isHeldBack ? "held back" : "skipped";
     if (refusal !== undefined) entries.push({ name, url, outcome: omitted, notes: [refusal], diagnostics: [] });
-    else if (run !== undefined) entries.push(await entryWithRounds(database, workspace, run, serverUrl));
+    else if (run !== undefined) entries.push(await entryWithAttempts(database, workspace, run, commit, serverUrl));
     else if (preview !== undefined)
       entries.push({ name, url, ...(await runEntry(database, preview)), outcome: "pending" });
     else entries.push({ name, outcome: "pending", diagnostics: [] });
@@ -77,6 +78,23 @@ export async function reportOf(
   const { waitsFor } = results.find((result) => result.waitsFor !== undefined) ?? {};
   if (waitsFor === undefined) return report;
   return { ...report, verdict: { state: "pending", title: `Waiting for ${waitsFor}` } };
+}
+
+/** A retry plans only what is left, so the entry keeps what the attempts before it have done. */
+async function entryWithAttempts(
+  store: Store,
+  workspace: Workspace,
+  run: Run,
+  commit: string,
+  serverUrl: string,
+): Promise<ReportEntry> {
+  const entryOf = (attempt: Run) => entryWithRounds(store, workspace, attempt, serverUrl);
+  const earlier = run.kind === "speculative" ? [] : await earlierApplies(store, run, commit);
+  const continued = new Set([...earlier, run].map(({ options }) => options.round?.previousRunId));
+  const earlierAttempts: ReportEntry[] = [];
+  for (const lastRound of earlier.filter(({ id }) => !continued.has(id)))
+    earlierAttempts.push({ ...(await entryOf(lastRound)), applied: lastRound.summary?.applied });
+  return { ...(await entryOf(run)), earlierAttempts };
 }
 
 async function entryWithRounds(store: Store, workspace: Workspace, run: Run, serverUrl: string): Promise<ReportEntry> {

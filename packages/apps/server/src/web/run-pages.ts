@@ -23,6 +23,7 @@ import { readLog } from "../store/run-logs.js";
 import type { Run } from "../store/runs.js";
 import { apiForm, fixedLink, hidden } from "./api-forms.js";
 import { progressSection } from "./apply-progress.js";
+import { uploadLine } from "./configuration-field.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo, waitText } from "./describe.js";
 import { groupNotice } from "./group/group-links.js";
 import { interruptionNotice } from "./interruption-notice.js";
@@ -89,7 +90,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
         <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
-    ${await commitLine(request)}${await groupNotice(request)}${await roundList(database, workspace, run)}
+    ${await commitLine(request)}${configuration && uploadLine(configuration)}${await groupNotice(request)}${await roundList(database, workspace, run)}
     ${isConfirmable(run) && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${isToApply && goingBack !== undefined && notice("attention", goingBack)}
     ${isToApply && goingBack === undefined && (await cautionNotice(request))}${isHeldBack(run) && notice("neutral", holdReason ?? "")}

@@ -6,7 +6,7 @@ import { holdsLock } from "../runs/locks.js";
 import { groupPath, runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
-import { isHalfApplied } from "../store/half-applied.js";
+import { staysHalfApplied } from "../store/half-applied.js";
 import { unstartedMembers } from "../store/run-groups.js";
 import { findRun } from "../store/runs.js";
 import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
@@ -57,7 +57,7 @@ export async function sendTab(
       <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}<br>${await workspaceFacts(request.database, workspace)}</p></div>
       <div class="row">${await actions(request)}</div>
     </div>
-    ${await lockNotice(request)}${await interruptionNotice(request)}${await halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
+    ${await lockNotice(request)}${await interruptionNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
     ${isSetting ? html`<div class="split">${navigation("side", links(settingsTabs), tab)}<div>${content}</div></div>` : content}`;
@@ -100,6 +100,7 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
     mayRun &&
       appliedRunId !== null &&
       resourceCount > 0 &&
+      !workspace.isHalfApplied &&
       apiForm(request, `POST /workspaces/${id}/actions/check-drift`, check),
     lockHolder === null &&
       may(token, "lock", request) &&
@@ -130,10 +131,10 @@ async function lockNotice(request: WorkspacePageRequest): Promise<Html | false> 
   return notice("neutral", text, (isOwn || may(token, "admin", request)) && unlock);
 }
 
-async function halfAppliedNotice(request: WorkspacePageRequest): Promise<Html | false> {
-  const { database, workspace, token } = request;
-  const text = html`<b>Half applied.</b> An apply has stopped halfway, or has left a round undone. Apply again to finish it.`;
-  return may(token, "read", request) && (await isHalfApplied(database, workspace.id)) && notice("bad", text);
+function halfAppliedNotice(request: WorkspacePageRequest): Html | false {
+  const { workspace, token } = request;
+  const text = html`<b>Half applied.</b> An apply has stopped halfway, or has left a round undone. Apply again to finish it, without a target. Drift checks are paused until then.`;
+  return may(token, "read", request) && staysHalfApplied(workspace) && notice("bad", text);
 }
 
 async function behindNotice(request: WorkspacePageRequest): Promise<Html | false> {

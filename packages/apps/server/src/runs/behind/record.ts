@@ -9,6 +9,7 @@ import { digestsOfState, findInputs, findOutputDigests, saveInputs, saveOutputDi
 import { findLink, recordSeen } from "../../store/repository-links.js";
 import type { Run } from "../../store/runs.js";
 import { clearRestored, lockWorkspaces, markRestored, type Workspace } from "../../store/workspaces.js";
+import { isWhole } from "../status.js";
 import { compareWorkspaces } from "./compare.js";
 
 // The facts that `compareWorkspaces` compares: what a run has read, what it has applied, and what the outputs are now.
@@ -41,10 +42,9 @@ export async function recordReads(
 
 /** Record the commit and the inputs that an ended run has applied, and compare its workspace and the dependent ones. */
 export async function recordEnd(transaction: Transaction, workspace: Workspace, run: Run): Promise<void> {
-  const { mode, targets, excludes = [] } = run.options;
+  const { mode, round } = run.options;
   const hasSucceeded = run.status === "applied" || (run.status === "planned_and_finished" && run.kind === "apply");
-  const isWhole = targets.length + excludes.length === 0 && run.options.round?.remainder === undefined;
-  const isComplete = hasSucceeded && mode !== "refresh-only" && isWhole;
+  const isComplete = hasSucceeded && isWhole(run) && round?.remainder === undefined;
   if (isComplete) {
     const inputs: readonly InputSource[] | undefined =
       mode === "destroy" ? [] : (await findInputs(transaction, "runs", [run.id])).get(run.id);

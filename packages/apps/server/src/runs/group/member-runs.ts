@@ -8,8 +8,9 @@ import type { Run } from "../../store/runs.js";
 import { findAuthor } from "../../store/tokens.js";
 import { settingOf } from "../../store/workspace-settings.js";
 import { type Workspace, workspaceForUpdate } from "../../store/workspaces.js";
+import { followedInputs } from "../approved/choose-inputs.js";
 import { startCommitRun } from "../commit-run.js";
-import { createRun, currentInputs, ordinaryPlan } from "../create-run.js";
+import { createRun, ordinaryPlan } from "../create-run.js";
 import { standsInForTrigger } from "../trigger-runs.js";
 
 type Purpose = "run" | "preview";
@@ -80,7 +81,7 @@ async function startRunAsPerson(
     if (token === undefined || !may(token, "plan", { workspace })) continue;
     const allowsAutoApply = workspace.autoApply || standsInForTrigger(member, workspace);
     return createRun(transaction, {
-      ...(await currentInputs(transaction, workspace)),
+      ...(await followedInputs(transaction, workspace, "staged")),
       kind: purpose === "run" ? "apply" : "speculative",
       source: "tfe-api",
       autoApply: group.autoApply && allowsAutoApply && may(token, "apply", { workspace }),
