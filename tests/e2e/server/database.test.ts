@@ -92,6 +92,46 @@ ${tables.join("")}}
     expect(found).toMatchObject([{ name: "network" }, { id: "cv", ingress: null }]);
   });
 
+  it("derives the approved inputs from the runs in a database of version 11", async () => {
+    const client = new pg.Client(newDatabase("version11"));
+    await client.connect();
+    // Each workspace has applied its upload 1. Its name says what has happened to upload 2.
+    await client.query(`${migrations[0]};
+      INSERT INTO organizations (name) VALUES ('old');
+      INSERT INTO workspaces (id, organization, name) SELECT name, 'old', name
+        FROM unnest('{declined,failed,overruled,proposed,staged,targeted}'::text[]) name;
+      ${migrations.slice(1, 11).join(";")};
+      INSERT INTO tokens (id, hash, name, role, expires_at) VALUES ('plan', 'p', '', 'plan', now()), ('apply', 'a', '', 'apply', now());
+      INSERT INTO configurations (id, workspace_id, status, is_speculative, queues_run, current_since)
+        SELECT 'cv-' || id || n, id, 'uploaded', false, false, to_timestamp(n) FROM workspaces, generate_series(1, 2) n;
+      INSERT INTO audit_events (actor, token_id, request, subject)
+        SELECT 'ana', CASE id WHEN 'cv-proposed2' THEN 'plan' ELSE 'apply' END, 'POST /workspaces/ws/configuration-versions', 'name ' || id
+        FROM configurations;
+      INSERT INTO runs (id, workspace_id, configuration_id, kind, status, options, variables, auto_apply, creator_token_id,
+          message, created_by, workflow_id, has_started_apply, summary, ended_at)
+        SELECT name || n, name, 'cv-' || name || least(n, 2), 'apply', status, '{"mode": "normal", "targets": []}' || options::jsonb, '',
+          status <> 'discarded', token, '', '', '', status <> 'discarded', '{}', to_timestamp(n)
+        FROM (SELECT id, 1, 'applied', '{}', 'apply' FROM workspaces UNION VALUES
+          ('declined', 2, 'discarded', '{}', 'apply'),
+          ('failed', 2, 'errored', '{}', 'apply'), ('failed', 3, 'applied', '{"mode": "refresh-only"}', 'apply'),
+          ('overruled', 2, 'discarded', '{}', 'apply'), ('overruled', 3, 'applied', '{}', NULL),
+          ('targeted', 2, 'applied', '{"targets": ["a.b"]}', 'apply')
+        ) given (name, n, status, options, token);
+      INSERT INTO run_progress (run_id, digest, address, action, state, done_steps, elapsed_ms) VALUES ('failed2', '', '', '', '', 0, 0);
+      ${migrations.slice(11).join(";")}`);
+    const { rows } = await client.query(`SELECT approved_run_id, is_half_applied, trust
+      FROM workspaces JOIN configurations ON configurations.id = 'cv-' || name || 2 ORDER BY name`);
+    await client.end();
+    expect(rows.map(Object.values)).toEqual([
+      ["declined1", false, "declined"],
+      ["failed2", true, "trusted"],
+      ["overruled3", false, "declined"],
+      ["proposed1", false, "untrusted"],
+      ["staged1", false, "staged"],
+      ["targeted1", false, "trusted"],
+    ]);
+  });
+
   it("finds in a database of version 7 only the workspaces that lack a commit", async () => {
     const url = newDatabase("version7");
     const client = new pg.Client(url);

@@ -231,7 +231,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await server.api("PATCH", `${variables}/${id}`, resource({ value: '["b"]' }));
     await admin.open("default/zones");
     await admin.press("New run");
-    expect(await admin.shown("[role=radiogroup]")).toMatch(/applied last.* by .*Applied.*newest upload.*Failed/);
+    expect(await admin.shown("[role=radiogroup]")).toMatch(/approved last.* by .*Applied.*newest upload.*Failed/);
     await admin.submit("Start");
     await admin.untilShown("h1", "Needs approval");
     expect(await admin.shown("main")).not.toContain("Variables have changed");

@@ -50,6 +50,16 @@ describe("renderReport", () => {
     expect(body).toMatch(/app \(round 1\).*example.test\/1.*app \(round 2\)` \| 0 \| 1 \| 0 .*thing.database/s);
   });
 
+  it("keeps what a failed attempt has destroyed, and takes the status from the retry", () => {
+    const first = planned("app", [change("database", ["delete"], {}, null), change("disk", ["create"], null, {})]);
+    const retry = planned("app", [change("disk", ["create"], null, {})]);
+    const earlierAttempts = [{ ...first, outcome: "failed", applied: { add: 0, change: 0, destroy: 1 } }];
+    const entries = [{ ...retry, outcome: "applied", earlierAttempts }];
+    const { body, description } = renderReport({ commit, entries }, 10_000);
+    expect(description).toBe("Applied: 1 to add, 0 to change, 1 to destroy.");
+    expect(body).toMatch(/app, attempt 1.*failed.*app, attempt 2.*applied.*thing.database/s);
+  });
+
   it("shows the paragraphs of an error's summary as prose", () => {
     const summary = "The bucket does not exist.\n\nCreate it, and wait\na minute.\n";
     const diagnostics = [{ severity: "error", summary, detail: "See the log." }] as const;

@@ -51,7 +51,7 @@ export async function catchUp(
   });
 }
 
-/** Start an apply of the approved inputs, which the drift check has planned. */
+/** Start an apply of the approved inputs, without the options of any earlier run. */
 export async function fixDrift(transaction: Transaction, workspace: Workspace, token: Token): Promise<Run> {
   if (workspace.drift?.status !== "drifted")
     throw new RequestError(409, `No check has found drift in ${workspace.name}.`);
@@ -61,7 +61,11 @@ export async function fixDrift(transaction: Transaction, workspace: Workspace, t
 }
 
 /** The new run has the same files, options and `-var` values, but the workspace's present settings. It waits for approval. */
-export async function repetitionOf(transaction: Transaction, run: Run, token: Token | undefined): Promise<RunRequest> {
+export async function repetitionOf(
+  transaction: Transaction,
+  run: Run,
+  token: RunRequest["token"],
+): Promise<RunRequest> {
   const configuration = await findConfiguration(transaction, run.configurationId);
   if (configuration === undefined) throw new RequestError(409, `The configuration of ${run.id} has been deleted.`);
   return {
