@@ -53,6 +53,7 @@ export class Model {
   }
 
   decline({ files }) {
-    if (!this.hasRepository && files !== this.approved?.files) Object.assign(files, { needsApprover: true, isStaged: false });
+    if (!this.hasRepository && files !== this.approved?.files)
+      Object.assign(files, { needsApprover: true, isStaged: false });
   }
 }

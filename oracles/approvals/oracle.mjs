@@ -18,9 +18,11 @@ const ownBuild = fileURLToPath(new URL("../..", import.meta.url));
 const { values: flags } = parseArgs({
   options: { seeds: text(300), "first-seed": text(1), triggers: text(2), build: text(ownBuild) },
 });
-const batchSize = 30;
+const batchSize = 20;
 
-const { launcher, startJobPool } = await import(pathToFileURL(path.resolve(flags.build, "oracles/catch-up/job-pool.mjs")));
+const { launcher, startJobPool } = await import(
+  pathToFileURL(path.resolve(flags.build, "oracles/catch-up/job-pool.mjs"))
+);
 const [deployment, gitea] = await Promise.all([
   Deployment.start({ withProxy: true, program: launcher }),
   startGitea({ verifiesWebhookHosts: false }),
@@ -33,9 +35,13 @@ const owner = await gitea.createUser("team");
 const forge = { "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": owner.token };
 const client = await deployment.api(`/organizations/${organization}/oauth-clients`, { attributes: forge });
 const connection = client.relationships["oauth-tokens"].data[0].id;
-const { id: setId } = await deployment.api(`/organizations/${organization}/varsets`, { attributes: { name: "outputs", global: true } });
+const { id: setId } = await deployment.api(`/organizations/${organization}/varsets`, {
+  attributes: { name: "outputs", global: true },
+});
 const variablesPath = `/varsets/${setId}/relationships/vars`;
-const output = await deployment.api(variablesPath, { attributes: { key: "upstream", value: "", category: "terraform" } });
+const output = await deployment.api(variablesPath, {
+  attributes: { key: "upstream", value: "", category: "terraform" },
+});
 
 const counts = new Map();
 const count = (name) => counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -58,7 +64,9 @@ async function playBatch(batch) {
   const repository = await gitea.createRepository(owner, `infra-${batch[0]}`, commitOf(0));
   const upstream = await deployment.createWorkspace(`upstream-${batch[0]}`, deployment.pack(smallConfiguration));
   await setOutput(0);
-  await inEach(histories, (each) => each.setUp(upstream.id, { identifier: repository.fullName, "oauth-token-id": connection }));
+  await inEach(histories, (each) =>
+    each.setUp(upstream.id, { identifier: repository.fullName, "oauth-token-id": connection }),
+  );
   for (let generation = 1; generation <= Number(flags.triggers); generation++) {
     await repository.commit("main", commitOf(generation));
     for (const each of histories) if (each.model.hasRepository) each.expectCommit(generation);
@@ -79,7 +87,9 @@ function setOutput(value) {
 function inEach(histories, step) {
   const attempts = [...histories].map((history) =>
     step(history).catch((error) => {
-      console.log(`seed ${history.seed} ${error instanceof Fault ? error.message : error.stack}\n  ${history.steps.join(", ")}`);
+      console.log(
+        `seed ${history.seed} ${error instanceof Fault ? error.message : error.stack}\n  ${history.steps.join(", ")}`,
+      );
       faults++;
       histories.delete(history);
     }),
