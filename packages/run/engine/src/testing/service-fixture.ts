@@ -52,18 +52,18 @@ const item = withClient<Service>().defineResource({
   },
   update({ prior, planned, client, error }) {
     if (client.does(`update ${planned.label}`)) return error("Update failed", "");
-    client.items.set(prior.id, { ...planned, size: prior.size });
+    client.items.set(prior.id ?? "", { ...planned, size: prior.size });
     return { ...planned, id: prior.id };
   },
   read({ prior, client, error }) {
     client.reads.push(`${prior.label}`);
     if (client.failing.has(`read ${prior.label}`)) return error("Read failed", "");
-    const found = client.items.get(prior.id);
+    const found = client.items.get(prior.id ?? "");
     return found && { ...found, id: prior.id };
   },
   delete({ prior, client, error }) {
     if (client.does(`destroy ${prior.label}`)) error("Destruction failed", "");
-    else client.remove(prior.id);
+    else client.remove(prior.id ?? "");
   },
 });
 

@@ -143,3 +143,18 @@ test.for([
   const result = await change(named(""), site(2) + named('secret = "partial"'), { between });
   expect(result).toMatchObject({ log: "update site, create id2", ...expected });
 });
+
+test.for(["normal", "destroy"])("an exact %s plan forgets the object as Terraform does, and warns", async (mode) => {
+  const cloud = new TestCloud();
+  const contextAt = async (version) => ({
+    ...(await contextFor({ "main.tf": site(version) + network() }, cloud)),
+    providers: { get: () => lostProvider(cloud) },
+    exact: true,
+  });
+  const first = await contextAt(1);
+  const { state } = await apply(first, { plan: (await plan(first, planRequest)).value, variables: new Map() });
+  const { value, diagnostics } = await plan(await contextAt(2), { ...planRequest, priorState: state, mode });
+  expect(diagnostics).toMatchObject([{ severity: "warning", summary: "Objects may still exist" }]);
+  expect(value.doubtedObjects).toBeUndefined();
+  expect(formatState(value.priorState)).not.toContain("test_object.network");
+});

@@ -72,9 +72,13 @@ function openCloud(dialect = tofu) {
   );
   let state = emptyState;
   const standings = [];
-  async function run(source, { rules = "", ...request } = {}) {
+  async function run(source, { rules = "", exact = false, ...request } = {}) {
     const files = { "main.tf": source, "landform.hcl": rules, "m/main.tf": block("topic", "a") + block("plain", "a") };
-    const context = { ...(await contextFor(files, new TestCloud(), dialect)), providers: { get: () => provider } };
+    const context = {
+      ...(await contextFor(files, new TestCloud(), dialect)),
+      exact,
+      providers: { get: () => provider },
+    };
     const planned = await plan(context, { ...planRequest, priorState: state, ...request });
     if (hasErrors(planned.diagnostics)) return planned.diagnostics;
     const onWalk = (standing) => standings.push(standing);
@@ -118,6 +122,15 @@ describe("a plan", () => {
     expect(await cloud.summaries(both, { mode: "destroy", targets: [`test_${first}.a`] })).toContain(refused);
     expect(await cloud.text(both, { mode: "destroy" })).toBe("");
     expect(cloud.objects.size).toBe(0);
+  });
+
+  test("only warns if it is exact", async () => {
+    const cloud = openCloud();
+    await cloud.text(block("topic", "a") + block("topic", "b"));
+    const text = await cloud.text(block("topic", "b"), { exact: true });
+    expect(text).toContain(refused);
+    expect(text).not.toContain("error:");
+    expect(cloud.addresses()).toEqual(["test_topic.b"]);
   });
 
   test("prints a removed block that keeps the object", async () => {
