@@ -10,9 +10,10 @@ export async function landformSwitch(
   name: "conditionalReplacements" | "exact" | "rounds",
 ): Promise<boolean | undefined> {
   const settingIn = (bytes: Uint8Array | undefined) => bytes && decodeLandformFile(bytes, landformFileName).value[name];
-  // The root module's own files may be in memory.
-  let setting = settingIn(await files.read(cleanPath(`${directory}/${landformFileName}`)));
-  for (const parent of directoriesUpwards(directory, env).slice(1))
+  // The root module's own files may be in memory, or in a saved plan. That of another tool never has this file.
+  const own = await files.read(cleanPath(`${directory}/${landformFileName}`));
+  let setting = settingIn(own);
+  for (const parent of directoriesUpwards(directory, env).slice(own === undefined ? 0 : 1))
     setting ??= settingIn(attempt(() => readIfPresent(path.join(parent, landformFileName))));
   return setting;
 }
