@@ -4,6 +4,7 @@ import { sql } from "kysely";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openDatabase } from "../../../packages/apps/server/src/database/open-database.js";
 import { restoreReason } from "../../../packages/apps/server/src/database/restore-hold.js";
+import { recordApproval } from "../../../packages/apps/server/src/runs/approved/record.js";
 import { cautionsOf } from "../../../packages/apps/server/src/runs/behind/cautions.js";
 import { RunChange } from "../../../packages/apps/server/src/runs/change-run.js";
 import { claimRun } from "../../../packages/apps/server/src/runs/claim.js";
@@ -334,6 +335,7 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
       site.change((await site.runs()).at(-1).id, async (run) => {
         await run.takeLock();
         await run.update({ hasStartedApply: true });
+        await recordApproval(run);
         await run.end("applied");
       });
     const releaseNext = async (name) => {
