@@ -75,3 +75,16 @@ it("with -all, takes rounds within a root only on request", async () => {
   expect(await run("apply", "-all", "-auto-approve")).toEqual(ending(1, "Invalid count argument"));
   expect(await run("apply", "-all", "-auto-approve", "-rounds")).toEqual(ending(0, "n[4]: Creation complete"));
 });
+
+it("counts for a Terragrunt unit that runs outside the repository", async () => {
+  const { run } = project({
+    "repo/landform.hcl": exact["landform.hcl"],
+    "repo/module/main.tf": site + disk("terraform_data.site.output.zone"),
+    "repo/unit/terragrunt.hcl":
+      'download_dir = "${get_terragrunt_dir()}/../../cache"\nterraform { source = "../module" }',
+  });
+  await run("-chdir=repo/unit", "apply", "-auto-approve");
+  expect(await run("-chdir=repo/unit", "apply", "-auto-approve", "-var=owner=b")).toEqual(
+    ending(0, "1 added, 1 changed, 1 destroyed"),
+  );
+});

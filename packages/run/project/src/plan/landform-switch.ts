@@ -6,14 +6,16 @@ import type { Project } from "../project.js";
 
 /** A setting of the nearest `landform.hcl` that has it, in the root module or above. */
 export async function landformSwitch(
-  { directory, env, files }: Project,
+  { directory, lockDirectory = directory, env, files }: Project,
   name: "conditionalReplacements" | "exact" | "rounds",
 ): Promise<boolean | undefined> {
   const settingIn = (bytes: Uint8Array | undefined) => bytes && decodeLandformFile(bytes, landformFileName).value[name];
   // The root module's own files may be in memory, or in a saved plan. That of another tool never has this file.
   const own = await files.read(cleanPath(`${directory}/${landformFileName}`));
   let setting = settingIn(own);
-  for (const parent of directoriesUpwards(directory, env).slice(own === undefined ? 0 : 1))
+  // A Terragrunt unit runs in a copy, which may be outside the repository. Its lock directory is its real one.
+  const isRead = own !== undefined && lockDirectory === directory;
+  for (const parent of directoriesUpwards(lockDirectory, env).slice(isRead ? 1 : 0))
     setting ??= settingIn(attempt(() => readIfPresent(path.join(parent, landformFileName))));
   return setting;
 }

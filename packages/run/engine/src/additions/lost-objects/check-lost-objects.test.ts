@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { formatState } from "../../testing/engine-fixture.js";
-import { block, edit } from "../../testing/service-fixture.js";
+import { block, edit, later, site } from "../../testing/service-fixture.js";
 
 const db = block("db", 'fixed = "v$V"');
 const grant = block("grant", "parent = svc_item.db.label");
@@ -26,6 +26,12 @@ describe("an apply that replaces a parent", () => {
       "grant",
     ],
     ["names a dependent that repeats the name", db + block("grant", 'parent = "db"', afterDb), "grant", "grant"],
+    [
+      "names a child whose planned update proves empty",
+      site + db + block("grant", "parent = svc_item.db.label", `size = ${later("s")}`),
+      "grant",
+      "grant",
+    ],
     ["names an emptied object", db + block("group", "member = svc_item.db.label"), "group", "group"],
     [
       "names the children of a lost child",
@@ -96,12 +102,19 @@ describe("an apply that replaces a parent", () => {
     expect(cured.calls.replaceAll("-a", "")).toBe("destroy grant, destroy db, create db, create grant");
   });
 
+  test("prints no trigger that would replace the children of another parent", async () => {
+    const source = keyed
+      .replace("for_each = svc_item.db", 'for_each = { sales = "a", billing = "b" }')
+      .replace("each.value.label", "svc_item.db[each.value].label");
+    expect((await edit(source)).diagnostics[0].detail).toContain("svc_item.grant: replace_triggered_by = [MARKER]");
+  });
+
   test("advises another trigger for a child in another module", async () => {
     const { diagnostics } = await edit({
       "main.tf": `${db}module "m" {\nsource = "./m"\ndb = svc_item.db.label\n}`,
       "m/main.tf": `variable "db" {}${block("grant", "parent = var.db")}`,
     });
-    expect(diagnostics[0].detail).toContain("module.m.svc_item.grant: replace_triggered_by = [terraform_data.parent]");
+    expect(diagnostics[0].detail).toContain("module.m.svc_item.grant: replace_triggered_by = [MARKER]");
   });
 });
 

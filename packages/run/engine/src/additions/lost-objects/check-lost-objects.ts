@@ -1,14 +1,16 @@
 // Grants, policies and attachments vanish with their parent. If it is replaced under the same name, no plan shows that.
+
 import { getAttribute } from "@landform/cty";
 import { type DiagnosticList, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
+import { objectBefore } from "../../graph/ordering/object-before.js";
 import type { ConfigVertex, ProviderVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { configureProvider } from "../../walk/configure-provider.js";
 import { recordValue } from "../../walk/walk.js";
 import { isEmpty, plainData } from "../common/fields.js";
 import { type Damage, findDamage } from "../common/find-damage.js";
-import { Children } from "./children.js";
+import { Children, mayStayUnchanged } from "./children.js";
 import { findReplacements } from "./find-replacements.js";
 import { type LostObject, lostObjectsWarning } from "./lost-objects-warning.js";
 
@@ -23,17 +25,15 @@ export function prepareLostObjectsCheck(
   run: ApplyRun,
 ): ((diags: DiagnosticList) => Promise<void>) | undefined {
   const { plan, context } = run;
-  // The plan of the next round reads every object, and restores what is lost.
-  const isReadAgain = plan.deferred.length > 0 && hasReadAll(run);
-  if (plan.mode !== "normal" || isReadAgain || context.test !== undefined) return undefined;
+  if (plan.mode !== "normal" || context.test !== undefined) return undefined;
   const successors = findReplacements(run);
-  if (successors.size === 0 || !plan.changes.some(({ change }) => change.action === "no-op")) return undefined;
+  if (successors.size === 0 || !plan.changes.some(mayStayUnchanged)) return undefined;
   const children = new Children(configVertices, run);
   for (const { provider } of children.dependentsOf([...successors.values()])) run.providers.retain(provider);
   return async (diags) => {
     const replaced = run.destroyed.flatMap(({ change }) => successors.get(change) ?? []);
     const lost = await findLostObjects(replaced, children, run, diags.hasErrors);
-    if (lost.length > 0) diags.add(lostObjectsWarning(lost, context.dialect));
+    if (lost.length > 0) diags.add(lostObjectsWarning(lost, plan, context.dialect));
   };
 }
 
@@ -53,7 +53,7 @@ async function findLostObjects(
   const seen = new Set<Change>();
   const check = async ([change, parent]: readonly [Change, Change]): Promise<readonly LostObject[]> => {
     const [resource, provider] = [children.blocks.blockOf(change), children.providerOf(change)];
-    if (resource === undefined || provider === undefined || seen.has(change)) return [];
+    if (resource === undefined || provider === undefined || seen.has(change) || wasWritten(change, run)) return [];
     seen.add(change);
     await start(provider);
     const damage = await findDamage({ resource, change }, run);
@@ -66,6 +66,10 @@ async function findLostObjects(
     parents = found.filter(({ damage }) => damage.kind === "gone").map(({ change }) => change);
   }
   return lost.flat();
+}
+
+function wasWritten(change: Change, { plan, working }: ApplyRun): boolean {
+  return working.getObject(change.address)?.attributesJson !== objectBefore(plan.priorState, change)?.attributesJson;
 }
 
 /** If the plan did not read the object, another value may be older drift. */

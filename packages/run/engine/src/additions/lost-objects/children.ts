@@ -1,13 +1,20 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { expressionsInBody } from "@landform/analysis";
+import { valuesEqual } from "@landform/cty";
 import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { ConfigVertex, ProviderVertex, ResourceVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
-import { argumentTexts, handlesOf, namesOf } from "../common/object-names.js";
+import { argumentTexts, handlesOf, namesOf, unmarked } from "../common/object-names.js";
 
 type Change = ResourceInstanceChange;
+
+/** An update that only unknown values cause may prove empty, and then calls no provider. */
+export function mayStayUnchanged({ address, deposedKey, change: { action, before, after } }: Change): boolean {
+  if (address.resource.mode !== "managed" || deposedKey !== undefined) return false;
+  return action === "no-op" || (action === "update" && valuesEqual(unmarked(before), unmarked(after)) !== false);
+}
 
 /** Finds the unchanged objects that refer to others, and so may vanish with them. */
 export class Children {
@@ -18,10 +25,7 @@ export class Children {
   constructor(vertices: readonly ConfigVertex[], { plan, context, schemas, facts }: ApplyRun) {
     const { config, dialect } = context;
     this.blocks = new ChangedBlocks(plan.changes, vertices, { config, dialect, schemas, facts });
-    this.#unchanged = plan.changes.filter(
-      ({ address, change, deposedKey }) =>
-        change.action === "no-op" && address.resource.mode === "managed" && deposedKey === undefined,
-    );
+    this.#unchanged = plan.changes.filter(mayStayUnchanged);
     for (const vertex of vertices)
       if (vertex.kind === "provider") this.#providers.set(formatAbsProviderConfig(vertex.address), vertex);
   }
