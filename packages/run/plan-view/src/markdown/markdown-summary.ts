@@ -70,12 +70,19 @@ function planParts(plan: ReviewedPlan): readonly SummaryPart[] {
 
 /** An item of a list. `plans` is Markdown that says whose finding it is. */
 export function findingText(
-  { severity, summary, detail, addresses, location }: Summary["findings"][number],
+  { severity, summary, detail, keepsLines, addresses, location }: Summary["findings"][number],
   plans = "",
 ): string {
   const place = [listed(addresses, code), location && code(location)].filter((part) => part !== "").join(" at ");
-  const lines = [place, prose(detail)].filter((line) => line !== "").map((line) => `\n  - ${line}`);
+  const items = keepsLines ? detail.split(/\n+(?=\S)/).map(sentenceWithCode) : [prose(detail)];
+  const lines = [place, ...items].filter((line) => line !== "").map((line) => `\n  - ${line}`);
   return `- **${severity === "error" ? "Error" : "Warning"}${plans && ` in ${plans}`}:** ${prose(summary)}${lines.join("")}`;
+}
+
+/** A sentence, and the indented lines below it as a nested list. */
+function sentenceWithCode(text: string): string {
+  const [sentence = "", ...lines] = text.split(/\n\s*/);
+  return [prose(sentence), ...lines.map(code)].join("\n    - ");
 }
 
 export function causeText({ text, steps = [] }: CauseStep): string {

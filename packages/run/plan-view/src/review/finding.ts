@@ -3,6 +3,8 @@ export interface Finding {
   readonly severity: "error" | "warning";
   readonly summary: string;
   readonly detail: string;
+  /** The indented lines of `detail` are lists and commands, which must not run together. */
+  readonly keepsLines?: boolean;
   readonly address: string;
   readonly location: string;
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeLine, escapeMessage } from "@landform/diagnostics";
+import { type Diagnostic, escapeLine, escapeMessage, isLossWarning } from "@landform/diagnostics";
 import type { Finding } from "./finding.js";
 import type { ReviewedPlan } from "./review.js";
 
@@ -7,13 +7,15 @@ export function findingsOf({ findings }: ReviewedPlan): readonly Finding[] {
   return findings.map(findingOf).sort((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
 }
 
-function findingOf({ severity, summary, detail, address = "", subject }: Diagnostic): Finding {
+function findingOf(diagnostic: Diagnostic): Finding {
+  const { severity, summary, detail, address = "", subject } = diagnostic;
   // The summary of a backend or a provider can have several paragraphs.
   const [first = "", ...rest] = summary.trim().split(/\n\s*\n/);
   return {
     severity,
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
+    ...(isLossWarning(diagnostic) && { keepsLines: true }),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,
   };
