@@ -9,6 +9,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { isOnPath, listen } from "../../kit/servers/loopback.mjs";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
+import { lostFile, volumeWithFile } from "../../support/lost-file.js";
 import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
@@ -18,6 +19,26 @@ const exec = (command: string) => `provisioner "local-exec" { command = ${JSON.s
 describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => {
   const server = useRunServer();
   const setVariable = ({ id }, attributes) => server.api("POST", `/workspaces/${id}/vars`, resource(attributes));
+
+  it("lists a workspace whose apply has lost an object, until that is restored", async () => {
+    const [workspace, world] = [await server.workspace({ name: "lossy" }), sharedDirectory()];
+    const headers = { Cookie: await server.signIn(server.token) };
+    const page = async (route: string) => (await server.send("GET", `/app/default${route}`, { headers })).text;
+    const main = volumeWithFile(`${world.path}/note`);
+    await server.apply(workspace, main);
+    const id = await server.apply(workspace, main, { "replace-addrs": ["terraform_data.volume"] });
+    const { drift } = (await server.api("GET", `/workspaces/${workspace.id}`)).attributes;
+    expect(drift).toMatchObject({ status: "drifted", "run-id": id, addresses: lostFile.addresses });
+    expect(await page("?name=lossy")).toMatch(/<h2>Needs attention.*Drifted in its apply/s);
+    expect(await page(`/lossy/runs/${id}`)).toMatch(/notice attention">Objects were lost[^<]*local_file\.note/);
+
+    const fix = await server.api("POST", `/workspaces/${workspace.id}/actions/fix-drift`);
+    await server.settled(fix.id);
+    await server.api("POST", `/runs/${fix.id}/actions/apply`);
+    expect(await server.settled(fix.id)).toMatchObject({ status: "applied" });
+    expect(await server.log(fix.id, "apply")).toContain("1 added, 0 changed, 0 destroyed");
+    expect(await page("?name=lossy")).not.toContain("Drifted in its apply");
+  });
 
   it("applies one run at a time, in order, while plans pass", async () => {
     const workspace = await server.workspace();

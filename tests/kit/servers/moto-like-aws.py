@@ -2,8 +2,10 @@
 import json
 import uuid
 
+from moto.core.responses import ActionResult
 from moto.ec2.models.elastic_block_store import Volume
 from moto.ec2.models.instances import Instance
+from moto.iam.responses import IamResponse
 from moto.rds.models import DBInstance, DBParameterGroup
 from moto.server import main
 from moto.sqs.models import Queue
@@ -50,6 +52,8 @@ def filter_value_with_termination(volume, name, *args):
 Volume.get_filter_value = filter_value_with_termination
 DBInstance.__init__ = create_database_with_own_id
 DBParameterGroup.update_parameters = update_user_parameters
+# The AWS provider needs this call to delete a user with `force_destroy`.
+IamResponse.list_service_specific_credentials = lambda _: ActionResult({"ServiceSpecificCredentials": []})
 # Without this, no plan of an instance with an `enclave_options` block is empty.
 Instance.enclave_options = {"Enabled": False}
 Queue.attributes = property(compact_attributes)
