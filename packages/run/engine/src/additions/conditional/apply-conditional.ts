@@ -29,7 +29,11 @@ async function takeStep(vertex: Vertex, schedule: Schedule, run: ApplyRun): Prom
   }
   if (vertex.kind === "apply" && vertex.change.condition !== undefined) return applyConditional(vertex, schedule, run);
   if (isChange(vertex) && !(await mayStart(vertex, schedule, run))) return skipped;
-  return run.providerFunctions.settle(() => schedule.execute(vertex));
+  const findings = await run.providerFunctions.settle(() => schedule.execute(vertex));
+  const rivals = schedule.overtaken.get(vertex) ?? [];
+  // A creation shares many values with its siblings, so only the new values of an update point to a collision.
+  const mayHaveCollided = vertex.kind === "apply" && vertex.change.change.action === "update" && rivals.length > 0;
+  return mayHaveCollided ? withReplaceAdvice(findings, rivals, "overtaken", run) : findings;
 }
 
 /** Keep or update the object if it can stay, and otherwise do as planned. */
@@ -62,7 +66,7 @@ async function keep(vertex: ApplyVertex, decided: InPlacePlan, schedule: Schedul
   const findings = await applyInstance(update, run, decided);
   const standsIn = action !== "no-op";
   if (hasErrors(findings.diagnostics))
-    return standsIn ? { ...findings, diagnostics: withReplaceAdvice(findings.diagnostics, vertex, run) } : findings;
+    return standsIn ? withReplaceAdvice(findings, [change], "standIn", run) : findings;
   if (standsIn) schedule.standIns.push({ ...update, change: { ...change, change: decided.plan.change } });
   // The update stands in for the destruction: it may free a value that a later step takes.
   schedule.postponed.decide(change, "keep");

@@ -82,3 +82,11 @@ describe("an update that stands in for a replacement", () => {
     expect(calls).toBe("update site, update b, update a");
   });
 });
+
+test("a failed update that takes the number of an undecided object advises that replacement", async () => {
+  const undecided = block("b", `fixed = ${later("eu")}`, "port = 3 - $V", "depends_on = [svc_item.a]");
+  const { diagnostics } = await edit(site + block("a", "port = $V") + undecided, { failing: ["update a"] });
+  expect(diagnostics).toMatchObject([
+    { summary: "Update failed", note: expect.stringContaining("-replace=svc_item.b") },
+  ]);
+});

@@ -32,6 +32,8 @@ export class Schedule {
   readonly execute: Executor;
   /** The updates that have been made in place of replacements. */
   readonly standIns: ApplyVertex[] = [];
+  /** The old objects that still held a value when a step took it. */
+  readonly overtaken = new Map<Vertex, readonly ResourceInstanceChange[]>();
   readonly #graph: Graph<Vertex>;
   readonly #run: ApplyRun;
   readonly #awaited: ReadonlySet<Vertex>;
@@ -103,7 +105,15 @@ export class Schedule {
   ): Promise<boolean> {
     if (this.postponed.isClear(vertex) || !rivals.some((old) => this.postponed.isOverdue(old))) return true;
     void this.postponed.whenSettled(rivals).then(() => this.#room.release(vertex));
-    return this.#room.wait(vertex, obstacles ? { kind: "obstacles", find: obstacles } : { kind: "turn" });
+    const mayStart = await this.#room.wait(
+      vertex,
+      obstacles ? { kind: "obstacles", find: obstacles } : { kind: "turn" },
+    );
+    this.overtaken.set(
+      vertex,
+      rivals.filter((old) => this.postponed.isOverdue(old)),
+    );
+    return mayStart;
   }
 
   async waitForPartners(vertex: ApplyVertex): Promise<boolean> {

@@ -1,8 +1,10 @@
 // An update that stands in for a replacement cannot always do its work.
-import { formatAbsResourceInstance } from "@landform/addrs";
-import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+
+import type { DiagnosticSink } from "@landform/diagnostics";
 import { commandFor, shellWord } from "@landform/dialect";
+import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import type { ApplyVertex } from "../../graph/vertex.js";
+import type { Findings } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { checkUpdates } from "../common/check-updates.js";
 
@@ -12,23 +14,31 @@ export async function checkStandIns(
   run: ApplyRun,
   diags: DiagnosticSink,
 ): Promise<void> {
-  const warning = await checkUpdates(updates, run, (addresses) => replaceAdvice(addresses, run));
+  const warning = await checkUpdates(updates, run, (addresses) => replaceAdvice(addresses, "standIn", run));
   if (warning !== undefined) diags.add(warning);
 }
 
-/** The diagnostics of a failed update, with the advice at its last error. */
+const causes = {
+  standIn: "The plan showed a replacement, and the apply tried an update instead.",
+  overtaken:
+    "This update takes a value from an object whose planned replacement was still undecided, so the two may have collided.",
+};
+
+/** If an update has failed, its last error says how to have `kept` replaced as planned. */
 export function withReplaceAdvice(
-  diagnostics: readonly Diagnostic[],
-  { change }: ApplyVertex,
+  findings: Findings,
+  kept: readonly ResourceInstanceChange[],
+  cause: keyof typeof causes,
   run: ApplyRun,
-): readonly Diagnostic[] {
-  const last = diagnostics.findLast(({ severity }) => severity === "error");
-  const advice = replaceAdvice([formatAbsResourceInstance(change.address)], run);
-  const note = last?.note === undefined ? advice : `${last.note}\n\n${advice}`;
-  return diagnostics.map((each) => (each === last ? { ...each, note } : each));
+): Findings {
+  const last = findings.diagnostics.findLast(({ severity }) => severity === "error");
+  if (last === undefined) return findings;
+  const advice = replaceAdvice([...new Set(kept.map(formatObject))], cause, run);
+  const note = last.note === undefined ? advice : `${last.note}\n\n${advice}`;
+  return { ...findings, diagnostics: findings.diagnostics.map((each) => (each === last ? { ...each, note } : each)) };
 }
 
-function replaceAdvice(addresses: readonly string[], { context }: ApplyRun): string {
+function replaceAdvice(addresses: readonly string[], cause: keyof typeof causes, { context }: ApplyRun): string {
   const options = addresses.map((address) => `-replace=${shellWord(address)}`).join(" ");
-  return `The plan showed a replacement, and the apply tried an update instead. To get the replacement, which destroys the present object, run:\n\n  ${commandFor(context.dialect.target)} apply ${options}`;
+  return `${causes[cause]} To get the replacement, which destroys the present object, run:\n\n  ${commandFor(context.dialect.target)} apply ${options}`;
 }
