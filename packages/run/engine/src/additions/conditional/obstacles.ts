@@ -28,7 +28,6 @@ export class Obstacles {
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
   readonly #inputs: ChangedInputs;
-  #oldByClaim: Map<string, Change[]> | undefined;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
   /** The arguments by which a provider may look for the object. */
@@ -56,14 +55,18 @@ export class Obstacles {
    * to wait for their decision, but none to replace them.
    */
   rivalsOf(change: Change, values: Value): readonly Change[] {
-    const found = argumentScalars(values, this.#blocks.schemaOf(change)).flatMap((argument) => {
+    const wanted = argumentScalars(values, this.#blocks.schemaOf(change));
+    // The values of its predecessor have existed beside all old objects.
+    const { before } = (this.#deletedPredecessor(change, wanted) ?? change).change;
+    const found = wanted.flatMap((argument) => {
       const { path } = argument;
-      const holders = this.#holdersOf(claimOf(change, argument));
-      const isNew = equalAt(path, change.change.before, values) !== true;
-      const isName = (old: Change): boolean => this.#namesOf(old).some((name) => pathsEqual(name.path, path));
+      const holders = this.#holdersOf(change, argument);
       const [first] = holders;
-      if (first !== undefined && isName(first)) return holders.filter((old) => this.#losesPlace(old, values));
-      return isNew ? holders : [];
+      const isName = first !== undefined && this.#namesOf(first).some((name) => pathsEqual(name.path, path));
+      if (!isName && equalAt(path, before, values) === true) return [];
+      return holders.filter(
+        (old) => old.condition !== undefined && (isName ? this.#losesPlace(old, values) : mayChangeAt(path, old)),
+      );
     });
     return found.filter((old) => old !== change);
   }
@@ -113,24 +116,31 @@ export class Obstacles {
     return old.requiredReplace.some(isTaken) || names.some((path) => mayChangeAt(path, old));
   }
 
-  #holdersOf(claim: string): readonly Change[] {
-    if (this.#oldByClaim === undefined) {
-      this.#oldByClaim = new Map();
-      for (const old of this.#oldObjects) {
-        const given = argumentScalars(old.change.before, this.#blocks.schemaOf(old)).filter(({ path }) =>
-          mayChangeAt(path, old),
-        );
-        const claims = new Set([...this.#namesOf(old), ...given].map((each) => claimOf(old, each)));
-        for (const each of claims) addToGroup(this.#oldByClaim, each, old);
-      }
-    }
-    return this.#oldByClaim.get(claim) ?? [];
+  /** A new object succeeds a deleted one if it takes a value that only that one has, as after a rename without `moved`. */
+  #deletedPredecessor(change: Change, wanted: readonly ArgumentText[]): Change | undefined {
+    if (change.change.action !== "create") return undefined;
+    const holders = wanted.map((argument) => this.#holdersOf(change, argument));
+    return holders.flatMap((each) => (each.length === 1 ? each : [])).find((only) => only.change.action === "delete");
   }
+
+  /** The changing objects of the type of `change` that have this value now. */
+  #holdersOf(change: Change, argument: ArgumentText): readonly Change[] {
+    if (!this.#oldByType.has(typeOf(change))) return [];
+    return this.#byValue(this.#blocks.changesOfType(change)).get(valueKey(argument)) ?? [];
+  }
+
+  readonly #byValue = memoize((changes: readonly Change[]): ReadonlyMap<string, readonly Change[]> => {
+    const holders = new Map<string, Change[]>();
+    for (const each of changes) {
+      const values = argumentScalars(each.change.before, this.#blocks.schemaOf(each));
+      for (const key of new Set(values.map(valueKey))) addToGroup(holders, key, each);
+    }
+    return holders;
+  });
 }
 
-/** Equal for two objects of a type that have the same value in one argument. */
-function claimOf(change: Change, { path, text }: ArgumentText): string {
-  return `${typeOf(change)} ${argumentsAt([path]).join()} ${text}`;
+function valueKey({ path, text }: ArgumentText): string {
+  return `${argumentsAt([path]).join()} ${text}`;
 }
 
 function mayChangeAt(path: Path, { change }: Change): boolean {

@@ -18,7 +18,11 @@ describe("while a decision waits for a step that fails, a destroyed object", () 
       undecided() + block("u", "port = $V", afterSite) + web("depends_on = [svc_item.u]"),
     ],
     ["is created again after its own decision", true, undecided() + block("web", `fixed = ${later("v$V")}`)],
-    ["is created at its new address", true, undecided() + block("web", 'for_each = toset(["v$V"])', afterSite)],
+    [
+      "is created at its new address",
+      true,
+      undecided() + block("web", 'for_each = toset(["v$V"])', 'fixed = "eu"', afterSite),
+    ],
     [
       "is created beside an object with an equal value",
       true,
