@@ -21,6 +21,7 @@ export class History {
   #queue = [];
   #position = 0;
   #retryable;
+  #hasOutage = false;
 
   constructor(seed, { deployment, count }) {
     Object.assign(this, { seed, deployment, count, name: `seed-${seed}`, random: createRandom(seed) });
@@ -161,6 +162,7 @@ export class History {
     const { status, position } = await this.#nextRun([]);
     this.#position = position;
     this.#note(`-> ${status}`);
+    if (status === "errored" && !this.#hasOutage) throw new Fault("fails without an outage");
     const isDeclined = status === "discarded" || status === "canceled";
     this.#retryable = isDeclined || status === "errored" ? { ...expected, id: run.id } : undefined;
     if (changesNothing) return;
@@ -223,6 +225,7 @@ export class History {
   }
 
   #setOutage(isOn) {
+    this.#hasOutage = isOn;
     const file = path.join(this.deployment.directory, this.name);
     if (isOn) writeFileSync(file, "");
     else rmSync(file, { force: true });

@@ -27,10 +27,11 @@ const [deployment, gitea] = await Promise.all([
   Deployment.start({ withProxy: true, program: launcher }),
   startGitea({ verifiesWebhookHosts: false }),
 ]);
-await deployment.rows("ALTER SYSTEM SET synchronous_commit = off");
+for (const setting of ["fsync", "synchronous_commit", "full_page_writes", "jit"])
+  await deployment.rows(`ALTER SYSTEM SET ${setting} = off`);
 await deployment.rows("SELECT pg_reload_conf()");
 await startJobPool(deployment.directory);
-await deployment.startWorker("-concurrency=4", "-run-as=self", "-lease=120s");
+await deployment.startWorker("-concurrency=3", "-run-as=self", "-lease=120s");
 const owner = await gitea.createUser("team");
 const forge = { "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": owner.token };
 const client = await deployment.api(`/organizations/${organization}/oauth-clients`, { attributes: forge });
@@ -74,7 +75,10 @@ async function playBatch(batch) {
     await setOutput(generation);
     const runId = await deployment.queueRun(upstream, { generation });
     await until(() => deployment.eventTime(runId, "applied"));
-    await inEach(histories, (each) => each.judgeTrigger());
+    await inEach(histories, async (each) => {
+      await each.judgeTrigger();
+      if (generation === Number(flags.triggers)) console.error(`seed ${each.seed} agrees: ${each.steps.join(", ")}`);
+    });
   }
 }
 
