@@ -1,5 +1,6 @@
 // @module-tag long
 // Checks of a repository without a worker: each test ends the runs itself.
+
 import { sql } from "kysely";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openDatabase } from "../../../packages/apps/server/src/database/open-database.js";
@@ -18,6 +19,7 @@ import { createOrganization } from "../../../packages/apps/server/src/store/orga
 import { listProjects } from "../../../packages/apps/server/src/store/projects.js";
 import { claimRepository, releaseRepository } from "../../../packages/apps/server/src/store/repositories.js";
 import { saveArtifact, sealArtifact } from "../../../packages/apps/server/src/store/run-artifacts.js";
+import { startProgress } from "../../../packages/apps/server/src/store/run-progress.js";
 import { findRun } from "../../../packages/apps/server/src/store/runs.js";
 import { publishSetting } from "../../../packages/apps/server/src/store/settings.js";
 import { findToken, issueToken } from "../../../packages/apps/server/src/store/tokens.js";
@@ -199,6 +201,9 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
     await site.change(id, async (change) => {
       await saveArtifact(change.transaction, await reviewOf(site.database(), id));
       await change.update({ status: "applying", hasStartedApply: true });
+      await startProgress(change.transaction, id, [
+        { address: "x.role", action: "update", state: "done", doneSteps: 1, elapsedMs: 1 },
+      ]);
       await concludeJob(change, { outcome: { kind: outcome, losses: [loss] }, stateId: null });
     });
     await site.check();
@@ -206,7 +211,9 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
     expect(body).toContain(title);
     expect(body).toMatch(/Restore.*x\.grant/);
     expect(body).not.toContain("private");
-    expect((await findWorkspace(site.database(), workspaceId)).drift).toMatchObject({ status: "drifted", addresses });
+    expect(await findWorkspace(site.database(), workspaceId)).toMatchObject(
+      outcome === "applied" ? { drift: { status: "drifted", addresses } } : { isHalfApplied: true, drift: null },
+    );
   });
 
   it("writes a run only to the comment of its own pull request", async () => {

@@ -11,13 +11,15 @@ interface StoredLosses {
 
 /**
  * Keep an apply's losses with its run, and mark the workspace as drifted until a later apply or drift check.
- * Call this after the run has ended, because the end of an apply clears the drift.
+ * Call this after the run has ended, because the end of an apply clears the drift, and decides whether it is half applied.
  */
 export async function recordLosses(change: RunChange, warnings: readonly LossWarning[] = []): Promise<void> {
   const { transaction, run } = change;
   if (warnings.length === 0 || !run.hasStartedApply) return;
   const content = Buffer.from(JSON.stringify({ version: 1, warnings } satisfies StoredLosses));
   await saveArtifact(transaction, await sealArtifact(transaction.keys, run.id, "losses", content));
+  // The apply that finishes the work restores these objects too.
+  if (change.workspace.isHalfApplied) return;
   const addresses = warnings.flatMap(({ extra }) => extra.addresses);
   await change.updateWorkspace({
     drift: { status: "drifted", isFromApply: true, runId: run.id, checkedAt: new Date().toISOString(), addresses },
