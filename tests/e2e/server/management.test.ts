@@ -19,9 +19,10 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     Object.fromEntries(
       Object.entries((await server.state(workspace)).outputs).map(([name, { value }]) => [name, value]),
     );
-  const upload = async (workspace, main: string, attributes = {}) => {
-    const route = `/workspaces/${workspace.id}/configuration-versions`;
-    const created = await server.api("POST", route, resource({ "auto-queue-runs": false, ...attributes }));
+  const upload = async (workspace, main: string, attributes = {}, headers = {}) => {
+    const route = `/api/v2/workspaces/${workspace.id}/configuration-versions`;
+    const body = resource({ "auto-queue-runs": false, ...attributes });
+    const created = (await server.send("POST", route, { body, headers, token: server.token })).json.data;
     await server.send("PUT", created.attributes["upload-url"], { body: await archiveOf({ "main.tf": main }) });
     return created.id;
   };
@@ -143,6 +144,7 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     await upload(follower, reader);
     await upload(follower, "speculative", { speculative: true });
     await upload(follower, "provisional", { provisional: true });
+    await upload(follower, "left by an interrupted command", {}, { "Terraform-Version": "1.11.4" });
 
     await server.apply(source, 'output "made" { value = "here" }', { message: "<!channel>" });
     const [triggered] = await server.api("GET", `/workspaces/${follower.id}/runs?filter[source]=tfe-run-trigger`);

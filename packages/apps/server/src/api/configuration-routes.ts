@@ -41,7 +41,9 @@ export const configurationRoutes: readonly Route[] = [
         422,
         `${workspace.name} applies only what is in its repository. Set speculative, or push.`,
       );
-    const trustOfApplier = given["auto-queue-runs"] ? "trusted" : "staged";
+    // A command uploads for its own run. If it is interrupted or refused before that exists, nobody has approved the files.
+    const isFromCommand = request.http.req.header("Terraform-Version") !== undefined;
+    const trustOfApplier = given["auto-queue-runs"] || isFromCommand ? "trusted" : "staged";
     const configuration = await createConfiguration(database, {
       workspaceId: workspace.id,
       isSpeculative: given.speculative,
