@@ -137,13 +137,25 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await namesIn(workspace)).toEqual(["a", "b", "c"]);
   });
 
-  it("goes on without a file that is too large to pass on", async () => {
+  it("waits for a person in every round that lacks a file because of its size", async () => {
     const files =
       provisioned("a", "touch note; dd if=/dev/null of=image bs=1048576 seek=3000") +
-      provisioned("b", "test -e note && test ! -e image", "terraform_data.a.id");
+      provisioned("b", "test -e note && test ! -e image", "terraform_data.a.id") +
+      // This round finds no file, and so has no changes.
+      'resource "terraform_data" "c" { for_each = fileset(".", "{image,${values(terraform_data.b)[0].id}}") }';
     const first = await server.startRun(await server.workspace(), files, { rounds: true, "auto-apply": true });
-    expect((await server.settled(await nextRound(first))).status).toBe("applied");
-    expect(await server.log(first, "apply")).toContain("It starts without image.");
+    let id = first;
+    for (const hasChanges of [true, false]) {
+      id = await nextRound(id);
+      expect(await server.settled(id)).toMatchObject({
+        status: "planned",
+        "has-changes": hasChanges,
+        "hold-reason": expect.stringContaining("planned without image,"),
+      });
+      await server.api("POST", `/runs/${id}/actions/apply`);
+    }
+    expect((await server.settled(id)).status).toBe("applied");
+    expect(await server.log(first, "apply")).toContain("It starts without image,");
   });
 
   it("removes the directory of the first round only after the last", async () => {

@@ -76,7 +76,8 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
     if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
-  if (outcome.kind === "applied" && task.keepsFiles) await keepFilesForNextRound(root, task.secrets, channel);
+  if (outcome.kind === "applied" && task.keepsFiles)
+    return { ...outcome, omittedFiles: await keepFilesForNextRound(root, task.secrets, channel) };
   return choosesTool && outcome.kind === "planned" ? { ...outcome, namesTool: true } : outcome;
 }
 

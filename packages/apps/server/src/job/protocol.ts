@@ -40,6 +40,8 @@ export interface RoundRecord {
   readonly earlierDigests?: readonly string[];
   readonly remainder?: Remainder | undefined;
   readonly nextRunId?: string;
+  /** Names what earlier rounds have written and could not pass on. With it, the run waits for a person. */
+  readonly omittedFiles?: string | undefined;
   /** The run's client cannot follow rounds, so what it applies is planned without them. */
   readonly mustBeLast?: boolean;
 }
@@ -198,6 +200,8 @@ export type Outcome =
       /** After `continue`, this takes the place of `Remainder.replace`. */
       readonly leftToReplace?: readonly string[] | undefined;
       readonly losses?: readonly LossWarning[] | undefined;
+      /** Names what was too large for the next round, for a message. */
+      readonly omittedFiles?: string | undefined;
     }
   /** `stopped`: at the worker's request, with the state saved. `paused`: after the reply `early`. */
   | { readonly kind: "failed" | "stopped" | "paused"; readonly losses?: readonly LossWarning[] | undefined };

@@ -5,22 +5,23 @@ import { packConfiguration, packWork } from "./job-directory.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 /**
- * Pass on what a finished apply has written, except for what is too large. Rejects if nothing can be passed on, because the
- * next round would use outdated files.
+ * Pass on what a finished apply has written, and return the names of what is too large for that. Rejects if nothing can be
+ * passed on, because the next round would use outdated files.
  */
 export async function keepFilesForNextRound(
   root: string,
   secrets: readonly string[],
   channel: WorkerChannel,
-): Promise<void> {
+): Promise<string | undefined> {
   try {
     const { archive, omitted } = await packConfiguration(root, channel);
     await channel.request({ kind: "writeArtifact", name: "files" }, archive);
-    if (omitted.length === 0) return;
+    if (omitted.length === 0) return undefined;
     const names = createSecretMasker(secrets).maskMessage(abridge(omitted, 20).join(", "));
     channel.log(
-      `\nWarning: Some files are too large for the next round\n\nIt starts without ${names}. Write large files outside of the configuration, or delete them after use.\n`,
+      `\nWarning: Some files are too large for the next round\n\nIt starts without ${names}, and waits for a person. Write large files outside of the configuration, or delete them after use.\n`,
     );
+    return names;
   } catch (error) {
     const problem = "This round is applied, but its files cannot be passed to the next";
     throw new Error(`${problem}. Apply again to continue.\n\n${messageOf(error)}`);

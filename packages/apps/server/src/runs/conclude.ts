@@ -20,7 +20,7 @@ import { recordLosses } from "./losses.js";
 import { endRound } from "./next-round.js";
 import { runPath } from "./notify.js";
 import { changesBeyondPreview, missingChanges, unreviewedChanges } from "./reviewed-changes.js";
-import { roundsRefusal } from "./rounds.js";
+import { omittedFilesReason, roundsRefusal } from "./rounds.js";
 import { isStartedByCommit } from "./status.js";
 import { triggerRuns } from "./trigger-runs.js";
 
@@ -66,13 +66,17 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   }
 }
 
-async function concludeApply(change: RunChange, { summary: applied, leftToReplace }: Applied): Promise<void> {
+async function concludeApply(
+  change: RunChange,
+  { summary: applied, leftToReplace, omittedFiles }: Applied,
+): Promise<void> {
   const { id, summary, options } = change.run;
   await recoverRun(change);
   if (summary && applied && !(await wasInterrupted(change.transaction, id)))
     await change.update({ summary: { ...summary, applied } });
   const remainder = options.round?.remainder;
-  if (remainder !== undefined) return endRound(change, { ...remainder, replace: leftToReplace ?? remainder.replace });
+  if (remainder !== undefined)
+    return endRound(change, { ...remainder, replace: leftToReplace ?? remainder.replace }, omittedFiles);
   await triggerRuns(change);
   return change.end("applied");
 }
@@ -116,16 +120,19 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
     const round = { version: 1, ...options.round, remainder: outcome.remainder } as const;
     await change.update({ options: { ...change.run.options, round } });
   }
+  const filesReason = omittedFilesReason(change.run);
+  const holdReason = [outcome.holdReason, filesReason].filter(Boolean).join("\n\n");
   if (hasStartedApply) {
     // The part that is done may have changed outputs, and the rest can wait for days.
     await recordOutputs(change.transaction, change.workspace, plannedStateId, change.run);
-    return hold(change, outcome.holdReason ?? interruptionReason);
+    return hold(change, holdReason || interruptionReason);
   }
   // Dependent workspaces follow the last round, so it has the outputs that any round has changed.
   const previous = await findRun(change.transaction, options.round?.previousRunId ?? null);
   await change.update({
     changedOutputs: [...new Set([...(previous?.changedOutputs ?? []), ...outcome.changedOutputs])],
   });
+  if (filesReason !== undefined) return hold(change, holdReason);
   const member = kind === "apply" ? await memberOfRun(change.transaction, change.run.id) : undefined;
   if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
     // The review of a dependent workspace may have shown changes only because outputs were unknown.
@@ -138,7 +145,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
-  if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
+  if (holdReason !== "") return hold(change, holdReason);
   return approveOrWait(change, member);
 }
 

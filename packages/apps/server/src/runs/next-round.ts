@@ -14,10 +14,10 @@ const missingFilesWarning =
  * End an applied run that has deferred changes, and start its next round. That run takes over the workspace's lock,
  * because it would undo a newer configuration that came first.
  */
-export async function endRound(change: RunChange, remainder: Remainder): Promise<void> {
+export async function endRound(change: RunChange, remainder: Remainder, omittedFiles?: string): Promise<void> {
   // As on the command line, a saved plan is one round.
   const continues = change.run.kind === "apply" && change.run.cancellation === null;
-  const next = continues ? await startNextRound(change, remainder) : undefined;
+  const next = continues ? await startNextRound(change, remainder, omittedFiles) : undefined;
   if (next === undefined) {
     await change.log("\nWork remains. Plan and apply again to continue.\n");
     await deleteRoundFiles(change.transaction, change.run.id);
@@ -26,10 +26,15 @@ export async function endRound(change: RunChange, remainder: Remainder): Promise
   if (next !== undefined) await change.updateWorkspace({ lockHolder: next.id, lockRunId: next.id });
 }
 
-async function startNextRound(change: RunChange, { digest, replace }: Remainder): Promise<Run | undefined> {
+async function startNextRound(
+  change: RunChange,
+  { digest, replace }: Remainder,
+  newlyOmitted: string | undefined,
+): Promise<Run | undefined> {
   const { transaction, run } = change;
   const earlierDigests = [...(run.options.round?.earlierDigests ?? []), digest];
   const firstRunId = run.options.round?.firstRunId ?? run.id;
+  const omittedFiles = [run.options.round?.omittedFiles, newlyOmitted].filter(Boolean).join(", ") || undefined;
   try {
     // Somebody has approved the apply, so it goes on whatever has become of its author. Their rights count for auto-apply.
     const author = run.creatorTokenId === null ? undefined : { id: run.creatorTokenId, name: run.createdBy };
@@ -39,7 +44,11 @@ async function startNextRound(change: RunChange, { digest, replace }: Remainder)
       source: run.source,
       autoApply: run.autoApply,
       message: `${same.message} (round ${earlierDigests.length + 1})`.trimStart(),
-      options: { ...same.options, replace, round: { version: 1, firstRunId, previousRunId: run.id, earlierDigests } },
+      options: {
+        ...same.options,
+        replace,
+        round: { version: 1, firstRunId, previousRunId: run.id, earlierDigests, omittedFiles },
+      },
     });
     await change.update({
       options: { ...run.options, round: { version: 1, ...run.options.round, nextRunId: next.id } },

@@ -30,3 +30,9 @@ export async function laterRounds(store: Store, run: Run): Promise<readonly Run[
   const next = id === undefined ? undefined : await findRun(store, id);
   return next === undefined ? [] : [next, ...(await laterRounds(store, next))];
 }
+
+/** Why a round that lacks files needs a person, even if its plan has no changes. Undefined if it lacks none. */
+export function omittedFilesReason({ options: { round } }: Run): string | undefined {
+  if (round?.omittedFiles === undefined) return undefined;
+  return `This round was planned without ${round.omittedFiles}, which an earlier round has written and could not pass on because of its size. Check that the plan does not destroy or leave out objects that come from those files.`;
+}

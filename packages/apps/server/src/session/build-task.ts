@@ -103,6 +103,7 @@ async function holdOf(
   const coversAllRounds =
     hasAutoApply(run, workspace, await memberOfRun(store, run.id)) &&
     !workspace.isRestored &&
+    run.options.round.omittedFiles === undefined &&
     (await objectionToAutoApply(store, run, workspace)) === undefined;
   if (coversAllRounds) return {};
   const holdReason =

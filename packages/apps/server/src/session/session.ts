@@ -67,7 +67,16 @@ const loss = z.object({
 const losses = z.array(loss).optional();
 
 const outcome = z.union([
-  z.object({ kind: z.literal("applied"), summary: summary.optional(), leftToReplace: addresses.optional(), losses }),
+  z.object({
+    kind: z.literal("applied"),
+    summary: summary.optional(),
+    leftToReplace: addresses.optional(),
+    losses,
+    omittedFiles: z
+      .string()
+      .regex(/^[^\0]{1,100000}$/)
+      .optional(),
+  }),
   z.object({ kind: z.enum(["failed", "stopped", "paused"]), losses }),
   z.object({
     kind: z.literal("planned"),
