@@ -70,10 +70,10 @@ export class ChangedInputs {
   }
 }
 
-/** Takes a `delimited` text. A number is part of many texts by chance, so it must be the whole. */
+/** Takes a `delimited` text. A small number is part of many texts by chance, such as IP addresses, so it must be the whole. */
 function holdsText(part: string): (text: string) => boolean {
   const wanted = delimited(part);
-  return /\p{L}/u.test(part) ? (text) => text.includes(wanted) : (text) => text === wanted;
+  return /\p{L}|\d{4}/u.test(part) ? (text) => text.includes(wanted) : (text) => text === wanted;
 }
 
 /**

@@ -48,6 +48,7 @@ describe("an update that changes the value which forces a replacement comes afte
     ["name", "db$V", '"in/${svc_item.p.name}"'],
     ["member", "db$V", '"in/${svc_item.p.member}"'],
     ["member", "db$V", "[svc_item.p][0].member"],
+    ["port", "808$V", '"host:${svc_item.p.port}"'],
     ["port", "8$V", "svc_item.p.port"],
   ])("with %s = %s, read as %s", async ([argument, value, reference]) => {
     const { calls } = await edit(parent(argument, value) + block("c", `fixed = ${reference}`));
