@@ -1,7 +1,8 @@
 import { parseModuleSource, type RegistryModuleSource, type RemoteModuleSource } from "@landform/addrs";
-import { messageOf, oncePerKey } from "@landform/diagnostics";
+import { messageOf } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { discardBody, type HttpAnswer, isHttpProblem, readBytes } from "@landform/http";
+import { AnswerCache } from "../answer-cache.js";
 import { serviceUrl } from "../services/discover-services.js";
 import { isBackendAlias } from "../services/host-aliases.js";
 import { registryProblem, type ServiceHosts } from "../services/service-hosts.js";
@@ -33,12 +34,16 @@ export interface NoSuchModule {
   readonly kind: "noSuchModule";
 }
 
-/** Asks module registries (protocol `modules.v1`), each thing once. */
+/** Asks module registries (protocol `modules.v1`), and keeps their answers. */
 export class ModuleRegistry {
   readonly #hosts: ServiceHosts;
   readonly #shared: ModuleRegistry | undefined;
-  readonly #versions = new Map<string, Promise<readonly string[] | undefined | NoSuchModule | FetchProblem>>();
-  readonly #locations = new Map<string, Promise<ModuleLocation | FetchProblem>>();
+  readonly #versions = new AnswerCache<readonly string[] | undefined | NoSuchModule | FetchProblem>({
+    keeps: Array.isArray,
+  });
+  readonly #locations = new AnswerCache<ModuleLocation | FetchProblem>({
+    keeps: ({ kind }) => kind === "direct" || kind === "indirect",
+  });
 
   /** `shared` keeps the answers for all roots of a command. */
   constructor(hosts: ServiceHosts, shared?: ModuleRegistry) {
@@ -49,14 +54,12 @@ export class ModuleRegistry {
   /** In the registry's order, as it writes them; undefined when its answer makes no sense. */
   versionsOf(source: RegistryModuleSource): Promise<readonly string[] | undefined | NoSuchModule | FetchProblem> {
     const keeper = this.#keeperOf(source);
-    return oncePerKey(keeper.#versions, packageName(source), () => keeper.#askVersions(source));
+    return keeper.#versions.get(packageName(source), () => keeper.#askVersions(source));
   }
 
   locationOf(source: RegistryModuleSource, version: string): Promise<ModuleLocation | FetchProblem> {
     const keeper = this.#keeperOf(source);
-    return oncePerKey(keeper.#locations, `${packageName(source)} ${version}`, () =>
-      keeper.#askLocation(source, version),
-    );
+    return keeper.#locations.get(`${packageName(source)} ${version}`, () => keeper.#askLocation(source, version));
   }
 
   /** An alias of the backend's host may mean another host in each root, so its answers are not shared. */

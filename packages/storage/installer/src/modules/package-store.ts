@@ -16,7 +16,7 @@ const atOnce = 8;
 export class PackageStore {
   readonly #limiter = new Limiter(atOnce);
   readonly #manifestEdits = new Limiter(1);
-  /** By address: where it was put first. */
+  /** By address: where it was put first. A failed download is removed. */
   readonly #placed = new Map<string, Promise<string | FetchProblem>>();
   readonly #shared: SharedDownloads | undefined;
 
@@ -42,7 +42,9 @@ export class PackageStore {
         .then((problem) => problem ?? target);
       this.#placed.set(address, placing);
       const placed = await placing;
-      return typeof placed === "string" ? undefined : placed;
+      if (typeof placed === "string") return undefined;
+      this.#placed.delete(address);
+      return placed;
     }
     const first = await known;
     if (typeof first !== "string") return first;

@@ -56,7 +56,10 @@ export class RegistrySession {
     const { settings, env, http } = this.#options;
     this.#credentials ??= findCredentials(this.address, settings, env);
     const credentials = await this.#credentials;
-    if (isFetchProblem(credentials)) return fetchProblem(`failed to resolve credential: ${credentials.message}`);
+    if (isFetchProblem(credentials)) {
+      this.#credentials = undefined;
+      return fetchProblem(`failed to resolve credential: ${credentials.message}`);
+    }
     return answerChallenge(challenge, this.address.name, credentials, http);
   }
 }

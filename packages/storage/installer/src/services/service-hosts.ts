@@ -2,6 +2,7 @@ import { oncePerKey } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { type HttpAnswer, HttpClient, type HttpProblem } from "@landform/http";
 import type { ProcessEnvironment } from "@landform/system";
+import { AnswerCache } from "../answer-cache.js";
 import { type CliConfig, emptyCliConfig } from "../cli-config/cli-config.js";
 import type { RegistrySession } from "../oci/registry-session.js";
 import type { RepositoryAddress } from "../oci/repository-address.js";
@@ -24,8 +25,8 @@ export interface ServiceHostsOptions {
 }
 
 /**
- * The hosts that offer services: registries of providers and of modules. Each is asked once in a run what it offers, and
- * is shown the user's token for it. Making one costs nothing: libraries load with the first question.
+ * The hosts that offer services: registries of providers and of modules. What each offers is kept for the run, and
+ * each is shown the user's token for it. Making one costs nothing: libraries load with the first question.
  */
 export class ServiceHosts {
   /** For what is not a service: downloads from wherever a service sends us, without tokens. */
@@ -36,8 +37,10 @@ export class ServiceHosts {
   readonly #cliConfig: CliConfig;
   readonly #backendHost: ServiceHostsOptions["backendHost"];
   readonly #servers = new Map<string, Promise<string>>();
-  readonly #services = new Map<string, Promise<HostServices | DiscoveryError>>();
-  readonly #tokens = new Map<string, Promise<string | undefined | HelperError>>();
+  readonly #services = new AnswerCache<HostServices | DiscoveryError>({
+    keeps: (host) => host.kind === "services" && host.services.size > 0,
+  });
+  readonly #tokens = new AnswerCache<string | undefined | HelperError>({ keeps: (token) => typeof token !== "object" });
   readonly #ociSessions = new Map<string, Promise<RegistrySession>>();
   #helper: Promise<CredentialsHelper | undefined> | undefined;
 
@@ -68,7 +71,7 @@ export class ServiceHosts {
       const message = `${setting} is ${JSON.stringify(server)}. Set it to the name of a host, without "https://" or a path`;
       return { kind: "discoveryError", message };
     }
-    return oncePerKey(this.#services, server, () => this.#discover(server));
+    return this.#services.get(server, () => this.#discover(server));
   }
 
   /** The user's token for a host; one that cannot be had is none (`tokenProblem` tells why). */
@@ -109,7 +112,7 @@ export class ServiceHosts {
   }
 
   #tokenOf(hostname: string): Promise<string | undefined | HelperError> {
-    return oncePerKey(this.#tokens, hostname, async () => {
+    return this.#tokens.get(hostname, async () => {
       this.#helper ??= findCredentialsHelper(this.#cliConfig, this.#env, this.dialect);
       const helper = await this.#helper;
       return tokenFor(hostname, {

@@ -1,6 +1,7 @@
 import { formatVersion, type Provider, parseVersion, type Version } from "@landform/addrs";
 import { memoize } from "@landform/diagnostics";
-import { isFetchProblem } from "../../modules/fetch-problem.js";
+import { AnswerCache } from "../../answer-cache.js";
+import { type FetchProblem, isFetchProblem } from "../../modules/fetch-problem.js";
 import { formatDigest } from "../../oci/digest.js";
 import { findProviderLayer } from "../../oci/find-provider-layer.js";
 import { listTags } from "../../oci/list-tags.js";
@@ -51,12 +52,17 @@ interface Repository {
   readonly tags: readonly string[];
 }
 
-const listRepository = memoize(async (session: RegistrySession): Promise<Repository | SourceProblem> => {
-  const tags = await listTags(session);
+const tagCacheOf = memoize(
+  (_: RegistrySession) =>
+    new AnswerCache<readonly string[] | FetchProblem>({ keeps: (tags) => !isFetchProblem(tags) && tags.length > 0 }),
+);
+
+async function listRepository(session: RegistrySession): Promise<Repository | SourceProblem> {
+  const tags = await tagCacheOf(session).get(session.address.name, () => listTags(session));
   return isFetchProblem(tags)
     ? failed(`listing tags from OCI repository: ${tags.message}`)
     : { kind: "repository", session, tags };
-});
+}
 
 /** A tag cannot contain `+`. */
 function tagOf(version: Version): string {

@@ -1,5 +1,6 @@
 import { formatProvider, formatVersion, type Provider, parseVersion, type Version } from "@landform/addrs";
 import { discardBody, isHttpProblem, type LiteralUrl, readBytes } from "@landform/http";
+import { AnswerCache } from "../../answer-cache.js";
 import { serviceUrl } from "../../services/discover-services.js";
 import { registryProblem, type ServiceHosts } from "../../services/service-hosts.js";
 import type { Platform } from "../platform.js";
@@ -10,13 +11,13 @@ import type { PackageSource, VersionList } from "./package-source.js";
 import { newestCompatible, type ReleaseProtocols, speaksOurProtocol } from "./protocols.js";
 import { failed, type SourceProblem } from "./source-problem.js";
 
-/** The registry that a provider's name begins with: its service `providers.v1`. What it said is kept for the run. */
+/** The registry that a provider's name begins with: its service `providers.v1`. Its lists of releases are kept for the run. */
 export class RegistrySource implements PackageSource {
   readonly place: string;
   readonly #hostname: string;
   readonly #hosts: ServiceHosts;
   readonly #retries: number;
-  readonly #releases = new Map<string, Promise<Releases | SourceProblem>>();
+  readonly #releases = new AnswerCache<Releases | SourceProblem>({ keeps: ({ kind }) => kind === "releases" });
 
   /** `retries` is about downloads. */
   constructor(hostname: string, hosts: ServiceHosts, retries: number) {
@@ -77,10 +78,7 @@ export class RegistrySource implements PackageSource {
   }
 
   #releasesOf(provider: Provider): Promise<Releases | SourceProblem> {
-    const name = formatProvider(provider);
-    const releases = this.#releases.get(name) ?? this.#askForReleases(provider);
-    this.#releases.set(name, releases);
-    return releases;
+    return this.#releases.get(formatProvider(provider), () => this.#askForReleases(provider));
   }
 
   async #askForReleases(provider: Provider): Promise<Releases | SourceProblem> {
