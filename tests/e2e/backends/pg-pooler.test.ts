@@ -26,7 +26,7 @@ describe.skipIf(!havePostgres || !pgbouncer)("the pg backend behind a pooler (ne
     const { directory } = sandbox({
       users: '"tester" ""\n',
       "pooler.ini": `[databases]\npostgres = host=127.0.0.1 port=${new URL(server.url).port}
-[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = ${port}\nunix_socket_dir =\nauth_type = trust\nauth_file = users\npool_mode = ${mode}\n`,
+[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = ${port}\nunix_socket_dir =\nauth_type = trust\nauth_file = users\npool_mode = ${mode}\nignore_startup_parameters = extra_float_digits,search_path\n`,
     });
     const user = process.getuid?.() === 0 ? ["-u", "postgres"] : [];
     const child = spawn(pgbouncer, [...user, "pooler.ini"], { cwd: directory, stdio: "ignore" });
@@ -35,8 +35,8 @@ describe.skipIf(!havePostgres || !pgbouncer)("the pg backend behind a pooler (ne
     const query = (statement: string) =>
       spawnSync("psql", ["-Atc", statement, url], { encoding: "utf8" }).stdout.trim();
     await expect.poll(() => query("SELECT 1")).toBe("1");
-    const open = async (schema: string) => {
-      const main = `terraform {\nbackend "pg" {\nconn_str = "${url}"\nschema_name = "${schema}"\n}\n}`;
+    const open = async (schema: string, parameters = "") => {
+      const main = `terraform {\nbackend "pg" {\nconn_str = "${url}${parameters}"\nschema_name = "${schema}"\n}\n}`;
       const { value: store } = await (await openBackendIn(sandbox({ "main.tf": main }))).open("default");
       return Object.assign(store, { lock: () => store.locking.tryLock(newLockInfo("test", dialects.terraform)) });
     };
@@ -68,6 +68,12 @@ describe.skipIf(!havePostgres || !pgbouncer)("the pg backend behind a pooler (ne
     expect(await theirs.lock()).toMatchObject({ kind: "held" });
     expect(await ours.locking.unlock((await ours.lock()).id)).toEqual({ kind: "unlocked" });
     expect(await theirs.lock()).toMatchObject({ kind: "held" });
+  });
+
+  it("connects with parameters that the pooler tracks or ignores", async () => {
+    const { open } = await startPooler("transaction");
+    const store = await open("parameters", "&timezone=UTC&application_name=deploy&extra_float_digits=2&search_path=a");
+    expect(await store.write(Buffer.from("1"))).toEqual([]);
   });
 
   it("refuses to lock in statement mode", async () => {

@@ -1,6 +1,6 @@
 import { execFile, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, openSync, readdirSync } from "node:fs";
+import { chownSync, existsSync, openSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { removeDirectory, temporaryDirectory } from "../directories.mjs";
@@ -25,9 +25,16 @@ export function postgresProgram(name) {
 /**
  * PostgreSQL with a database of its own, which everybody on this machine may use. It waits for the disk only if
  * `isDurable`. `creation` has further arguments of `initdb`, and its messages are appended to `logFile`.
- * With `primary`, it is a standby of that server.
+ * With `primary`, it is a standby of that server. `files` go into its data directory.
  */
-export async function startPostgres({ isDurable = false, creation = [], logFile = "", primary, port } = {}) {
+export async function startPostgres({
+  isDurable = false,
+  creation = [],
+  logFile = "",
+  primary,
+  port,
+  files = {},
+} = {}) {
   const directory = temporaryDirectory();
   const data = path.join(directory, "data");
   if (isRoot) chownSync(directory, Number(user), Number(user));
@@ -39,6 +46,10 @@ export async function startPostgres({ isDurable = false, creation = [], logFile 
       ? ["initdb", ...access, ...creation]
       : ["pg_basebackup", "-d", primary.url, "--write-recovery-conf", "--checkpoint=fast"];
   await promisify(execFile)(postgresProgram(creator), ["-D", data, "--no-sync", ...flags], options);
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(path.join(data, name), text, { mode: 0o600 });
+    if (isRoot) chownSync(path.join(data, name), Number(user), Number(user));
+  }
   port ??= await freePort();
   const address = ["-h", "127.0.0.1", "-p", String(port)];
   const client = [...address, "-U", "tester", "-d", "postgres"];

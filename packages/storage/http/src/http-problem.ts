@@ -24,6 +24,12 @@ export type ConnectionFailure =
   | "expiredCertificate"
   | "wrongCertificateName";
 
+/** The code of an error whose cause is a timeout during a TLS handshake. */
+export const stalledHandshakeCode = "LANDFORM_STALLED_HANDSHAKE";
+
+/** Follows the message of such a timeout. */
+export const handshakeAdvice = "(if a firewall drops large TLS hellos, set GODEBUG=tlsmlkem=0)";
+
 export function isHttpProblem(value: unknown): value is HttpProblem {
   return typeof value === "object" && value !== null && "kind" in value && value.kind === "httpProblem";
 }
@@ -51,6 +57,7 @@ function causeOf(error: unknown, url: URL): string {
   if (error.name === "TimeoutError")
     return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
   const code = networkCodeOf(error);
+  if (code === stalledHandshakeCode) return `${causeOf(error.cause, url)} ${handshakeAdvice}`;
   const known = causes[code]?.(error, url);
   if (known !== undefined) return known;
   if (unknownAuthority.has(code)) return certificateWords("certificate signed by unknown authority");

@@ -41,9 +41,13 @@ export interface HttpAnswer {
 
 export interface HttpClientOptions {
   readonly dialect: Dialect;
-  /** The source of proxies, trusted certificates and `TF_APPEND_USER_AGENT`. */
+  /** The source of proxies, trusted certificates, `GODEBUG` and `TF_APPEND_USER_AGENT`. */
   readonly env: ProcessEnvironment;
   readonly tls?: TlsSettings;
+  /** The proxy for every host, even this machine, in place of the environment's. */
+  readonly proxy?: URL | undefined;
+  /** A Unix socket that takes every connection. Address the requests to `localhost`. */
+  readonly socketPath?: string | undefined;
   /** Use one connection for each host, for authentication that belongs to a connection, such as NTLM. */
   readonly singleConnection?: boolean;
   /** Cancels every request that has no signal of its own. */
@@ -54,11 +58,13 @@ export interface HttpClientOptions {
 
 /** Certificates and keys are PEM text. */
 export interface TlsSettings {
-  /** The certificates to trust in place of the system's. */
+  /** The certificates to trust in place of the system's. An empty text trusts none. */
   readonly ca?: string;
   /** A client certificate and its key. */
   readonly certificate?: string;
   readonly key?: string;
+  /** Decrypts `key`. */
+  readonly passphrase?: string;
   /** The name to send as SNI and to verify, in place of the address's host. */
   readonly serverName?: string;
   /** False skips verification of the server's certificate. */

@@ -26,9 +26,15 @@ export {
   type HttpRequest,
   type TlsSettings,
 } from "./http-client.js";
-export { type ConnectionFailure, type HttpProblem, isHttpProblem, withoutPassword } from "./http-problem.js";
+export {
+  type ConnectionFailure,
+  type HttpProblem,
+  handshakeAdvice,
+  isHttpProblem,
+  withoutPassword,
+} from "./http-problem.js";
 export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-url.js";
-export { proxyFor } from "./proxy-for.js";
+export { parseProxy, proxyFor } from "./proxy-for.js";
 export {
   decodeRunOptions,
   encodeRunOptions,
@@ -50,7 +56,7 @@ export {
   untilExpiry,
 } from "./sign-in/sign-in.js";
 export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";
-export { handshakeOptions } from "./tls-handshake.js";
-export { trustedCertificates } from "./trusted-certificates.js";
+export { tlsOptions } from "./tls-options.js";
+export { readCertificateFolder, trustedCertificates } from "./trusted-certificates.js";
 export { userAgent } from "./user-agent.js";
 export { textsOf, withoutEntities } from "./xml-texts.js";

@@ -10,6 +10,11 @@ export function proxyFor(url: URL, env: ProcessEnvironment): URL | undefined {
   const given = (env[name] || env[name.toLowerCase()] || "").trim();
   if (given === "" || isThisMachine(url)) return undefined;
   if (exceptions(env).some((exception) => matches(url, exception))) return undefined;
+  return parseProxy(given);
+}
+
+/** A proxy's address, in which `http://` is optional. Undefined if it is invalid. */
+export function parseProxy(given: string): URL | undefined {
   const text = /^[a-z0-9]+:\/\//i.test(given) ? given : `http://${given}`;
   return URL.canParse(text) ? new URL(text) : undefined;
 }

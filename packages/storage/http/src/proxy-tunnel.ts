@@ -3,6 +3,7 @@ import https from "node:https";
 import type { Socket } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import { connectTimeoutMs, dialOptions, endpointOf } from "./endpoint.js";
+import { markStalledHandshake } from "./tls-handshake.js";
 import { credentialsHeader, credentialsIn } from "./url-credentials.js";
 
 export function isSocksProxy({ protocol }: URL): boolean {
@@ -55,7 +56,10 @@ function connectTunnel(proxy: URL, target: URL, { tls, userAgent }: TunnelOption
       },
       timeout: connectTimeoutMs,
     });
-    request.on("timeout", () => request.destroy(new Error(`proxyconnect tcp: ${proxy.host}: i/o timeout`)));
+    request.on("timeout", () => {
+      const timeout = new Error(`proxyconnect tcp: ${proxy.host}: i/o timeout`);
+      request.destroy(markStalledHandshake(timeout, request.socket));
+    });
     request.on("error", reject);
     request.on("connect", ({ statusCode, statusMessage }, socket) => {
       if (statusCode === 200) {

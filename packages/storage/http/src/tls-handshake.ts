@@ -1,10 +1,36 @@
 import { constants } from "node:crypto";
+import type { Socket } from "node:net";
+import { type SecureContextOptions, TLSSocket } from "node:tls";
+import type { ProcessEnvironment } from "@landform/system";
+import { stalledHandshakeCode } from "./http-problem.js";
+
+/** Go's key exchanges, without the post-quantum one. */
+const classicalGroups = "X25519:P-256:P-384:P-521";
 
 /**
  * OpenSSL's options for a client that shakes hands as Go's does. Many company proxies and load balancers speak TLS 1.2
  * without the extension of RFC 5746, and OpenSSL refuses them by default. That extension protects renegotiation, so we
  * connect to such a peer, and never renegotiate with any.
  */
-export function handshakeOptions(): { readonly secureOptions: number } {
-  return { secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT | constants.SSL_OP_NO_RENEGOTIATION };
+export function handshakeOptions(env: ProcessEnvironment): SecureContextOptions {
+  return {
+    secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT | constants.SSL_OP_NO_RENEGOTIATION,
+    ...(wantsSmallHello(env) && { ecdhCurve: classicalGroups }),
+  };
+}
+
+/**
+ * A post-quantum key makes the hello larger than one packet, and some firewalls drop that. Go's switch for it was
+ * called `tlskyber` in Go 1.23. The last setting counts.
+ */
+export function wantsSmallHello({ GODEBUG = "" }: ProcessEnvironment): boolean {
+  const setting = GODEBUG.split(",").findLast((each) => /^tls(mlkem|kyber)=/.test(each));
+  return setting?.endsWith("=0") ?? false;
+}
+
+/** If `socket` is still shaking hands, wraps `timeout` in an error with `stalledHandshakeCode`. */
+export function markStalledHandshake(timeout: Error, socket: Socket | null): Error {
+  const isShakingHands = socket instanceof TLSSocket && !socket.connecting && socket.getPeerFinished() === undefined;
+  if (!isShakingHands) return timeout;
+  return Object.assign(new Error(timeout.message, { cause: timeout }), { code: stalledHandshakeCode });
 }

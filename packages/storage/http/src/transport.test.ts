@@ -202,6 +202,11 @@ describe.skipIf(spawnSync("openssl", ["version"]).error)("TLS and proxies (needs
     },
   );
 
+  it("trusts nothing if its own authorities are empty", async () => {
+    const address = `https://127.0.0.1:${await listen(https.createServer(identity(), echoTarget))}`;
+    expect(await get(address, { SSL_CERT_FILE: file("root.pem") }, {}, { ca: "" })).toMatch(/unknown authority$/);
+  });
+
   it("does not renegotiate", async () => {
     const server = https.createServer({ ...identity(), maxVersion: "TLSv1.2" }, ({ socket }, response) => {
       (socket as TLSSocket).renegotiate({}, () => response.end("renegotiated"));
@@ -292,7 +297,15 @@ describe("a connection that breaks", () => {
     const port = await listen(net.createServer((socket) => socket.once("data", () => vi.advanceTimersByTime(10_000))));
     const client = new HttpClient({ dialect, env: {} });
     expect(await read(client, { url: new URL(`https://127.0.0.1:${port}`) })).toMatch(
-      /net\/http: TLS handshake timeout$/,
+      /net\/http: TLS handshake timeout \(.*GODEBUG=tlsmlkem=0\)$/,
     );
+  });
+
+  it("mentions GODEBUG if the request's own deadline ends a handshake", async () => {
+    const deadline = new AbortController();
+    const expire = () => deadline.abort(new DOMException("", "TimeoutError"));
+    const port = await listen(net.createServer((socket) => socket.once("data", expire)));
+    const message = await get(`https://127.0.0.1:${port}`, {}, { signal: deadline.signal });
+    expect(message).toMatch(/context deadline exceeded .*GODEBUG=tlsmlkem=0/);
   });
 });

@@ -7,9 +7,8 @@ import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpo
 import type { HttpClientOptions } from "./http-request.js";
 import { proxyFor } from "./proxy-for.js";
 import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
-import { secureContextFor } from "./secure-context.js";
-import { handshakeOptions } from "./tls-handshake.js";
-import { trustedCertificates } from "./trusted-certificates.js";
+import { markStalledHandshake, wantsSmallHello } from "./tls-handshake.js";
+import { tlsOptions } from "./tls-options.js";
 import { credentialsHeader } from "./url-credentials.js";
 import { userAgent } from "./user-agent.js";
 
@@ -37,7 +36,7 @@ const handshakeSeconds = 10;
 /** Shorter than the time after which common servers close an idle connection. */
 const idleTimeoutMs = 4000;
 
-/** Sends single requests, directly or through the environment's proxy, and keeps their connections for reuse. */
+/** Sends single requests, directly or through a proxy, and keeps their connections for reuse. */
 export class Transport {
   readonly #options: HttpClientOptions;
   readonly #routes = new Map<string, Promise<Route>>();
@@ -56,7 +55,7 @@ export class Transport {
   }
 
   async #openRoute(url: URL): Promise<Route> {
-    const proxy = proxyFor(url, this.#options.env);
+    const proxy = this.#options.proxy ?? proxyFor(url, this.#options.env);
     if (proxy !== undefined && !isSocksProxy(proxy) && !/^https?:$/.test(proxy.protocol)) {
       throw new Error(`unsupported proxy scheme "${proxy.protocol.slice(0, -1)}": use http, https or socks5`);
     }
@@ -81,30 +80,20 @@ export class Transport {
   }
 
   async #createAgent(peer: URL, serverName?: string): Promise<http.Agent> {
-    const maxSockets = this.#options.singleConnection === true ? 1 : Number.POSITIVE_INFINITY;
-    const options = { ...dialOptions, keepAlive: true, timeout: idleTimeoutMs, maxSockets };
+    const { env, singleConnection, socketPath } = this.#options;
+    const maxSockets = singleConnection === true ? 1 : Number.POSITIVE_INFINITY;
+    const options = { ...dialOptions, keepAlive: true, timeout: idleTimeoutMs, maxSockets, socketPath };
     if (peer.protocol === "http:") return new http.Agent(options);
-    return new https.Agent({ ...(await this.#tlsFor(peer, serverName)), ...options });
+    // The ticket of a resumed session can make the hello large too.
+    const sessions = wantsSmallHello(env) ? { maxCachedSessions: 0 } : {};
+    return new https.Agent({ ...(await this.#tlsFor(peer, serverName)), ...options, ...sessions });
   }
 
   async #tlsFor(peer: URL, serverName?: string): Promise<ConnectionOptions> {
     if (peer.protocol !== "https:") return {};
-    this.#tls ??= tlsOptions(this.#options);
+    this.#tls ??= tlsOptions(this.#options.env, this.#options.tls);
     return { ...(await this.#tls), ...serverNameOf(serverName || endpointOf(peer).host) };
   }
-}
-
-async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<ConnectionOptions> {
-  const { ca, certificate, key, verifies } = tls;
-  const options = {
-    ca: ca ?? [...(await trustedCertificates(env))],
-    // As in Go, every trusted certificate is an anchor, even an intermediate one.
-    allowPartialTrustChain: true,
-    ...handshakeOptions(),
-    ...(certificate !== undefined && { cert: certificate }),
-    ...(key !== undefined && { key }),
-  };
-  return { secureContext: secureContextFor(options), rejectUnauthorized: verifies !== false };
 }
 
 function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> {
@@ -117,7 +106,10 @@ function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> 
       (response ?? outgoing).destroy(error);
       reject(error);
     };
-    const abort = (): void => fail(signal?.reason);
+    const abort = (): void => {
+      const reason = signal?.reason;
+      fail(reason?.name === "TimeoutError" ? markStalledHandshake(reason, outgoing.socket) : reason);
+    };
     signal?.addEventListener("abort", abort);
     outgoing.on("close", () => signal?.removeEventListener("abort", abort));
     limitWaiting(outgoing, request.url, fail);
@@ -179,7 +171,8 @@ function limitWaiting(outgoing: ClientRequest, url: URL, fail: (error: Error) =>
   outgoing.on("socket", (socket) => {
     const limitHandshake = (): void => {
       const isShakingHands = socket instanceof TLSSocket && !outgoing.reusedSocket;
-      if (isShakingHands) afterHandshakeLimit(socket, () => fail(new Error("net/http: TLS handshake timeout")));
+      const giveUp = (): void => fail(markStalledHandshake(new Error("net/http: TLS handshake timeout"), socket));
+      if (isShakingHands) afterHandshakeLimit(socket, giveUp);
     };
     if (!socket.connecting) return limitHandshake();
     socket.setTimeout(connectTimeoutMs);

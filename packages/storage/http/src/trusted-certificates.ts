@@ -33,6 +33,17 @@ export async function trustedCertificates(env: ProcessEnvironment): Promise<read
   return [...new Set([...bundle, ...directories, ...others, ...extra].flatMap(certificatesIn))];
 }
 
+/** The text of all files below a folder such as `CONSUL_CAPATH`. Rejects if one cannot be read. */
+export async function readCertificateFolder(folder: string): Promise<string> {
+  // A volume of Kubernetes has a second copy of its files in folders such as `..data`.
+  const entries = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !name.startsWith(".."));
+  const texts = entries.map((entry) => {
+    const place = path.join(folder, entry.name);
+    return entry.isDirectory() ? readCertificateFolder(place) : readFile(place, "utf8");
+  });
+  return (await Promise.all(texts)).join("\n");
+}
+
 /** The store of macOS or Windows, which Node reads from 22.15 on, and Node's own roots where files provide none. */
 function platformRoots(hasSystemFiles: boolean): readonly string[] {
   if (process.platform !== "darwin" && process.platform !== "win32") return hasSystemFiles ? [] : tls.rootCertificates;

@@ -53,7 +53,7 @@ export class ConsulClient {
   constructor(settings: ConsulSettings, { dialect, env, patience = noPatience }: BackendContext) {
     this.#patience = patience;
     this.#settings = settings;
-    this.#http = new HttpClient({ dialect, env, tls: settings.tls });
+    this.#http = new HttpClient({ dialect, env, tls: settings.tls, socketPath: settings.socketPath });
   }
 
   /** The value is undefined if the key does not exist. */

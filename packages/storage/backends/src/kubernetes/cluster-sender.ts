@@ -2,8 +2,10 @@ import {
   discardBody,
   HttpClient,
   isSignInProblem,
+  parseProxy,
   readCredentialFile,
   type SignInProblem,
+  signInProblem,
   type TlsSettings,
   untilExpiry,
 } from "@landform/http";
@@ -45,11 +47,12 @@ export function clusterSender(access: ClusterAccess, context: BackendContext): S
 const tokenFileLifeMs = 120_000;
 
 async function identify(access: ClusterAccess, context: BackendContext): Promise<Identity | SignInProblem> {
-  const { token, tokenFile, username, password = "", exec, proxy, tls } = access;
-  const env = proxy
-    ? { ...context.env, HTTPS_PROXY: proxy, HTTP_PROXY: proxy, NO_PROXY: "", no_proxy: "" }
-    : context.env;
-  const client = (own: TlsSettings = {}) => new HttpClient({ dialect: context.dialect, env, tls: { ...tls, ...own } });
+  const { token, tokenFile, username, password = "", exec, tls } = access;
+  const { dialect, env } = context;
+  const proxy = access.proxy ? parseProxy(access.proxy.trim()) : undefined;
+  if (access.proxy && proxy === undefined)
+    return signInProblem("The cluster's proxy is not a URL. Correct proxy_url, or proxy-url in the kubeconfig.");
+  const client = (own: TlsSettings = {}) => new HttpClient({ dialect, env, proxy, tls: { ...tls, ...own } });
   if (tokenFile) {
     const file = await readCredentialFile(tokenFile, "tokenFile", context);
     if (isSignInProblem(file)) return file;

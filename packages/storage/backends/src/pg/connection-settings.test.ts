@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { handshakeOptions } from "@landform/http";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectionSettings } from "./connection-settings.js";
 
@@ -25,7 +24,7 @@ describe("connectionSettings", () => {
         port: 5433,
         user: "u",
         database: "d",
-        ssl: { ...handshakeOptions(), rejectUnauthorized: false },
+        ssl: { verifies: false },
       },
     },
     {
@@ -42,18 +41,18 @@ describe("connectionSettings", () => {
         user: "u",
         password: "p",
         database: "d",
-        ssl: { ...handshakeOptions(), rejectUnauthorized: true },
+        ssl: { verifies: true },
       },
     },
   ])("$text $env", ({ text, env, want }) => {
     expect(connectionSettings(text, env)).toEqual([
-      { password: expect.any(Function), ...want, connectionTimeoutMillis: 30_000 },
+      { password: expect.any(Function), ...want, env, parameters: {}, connectionTimeoutMillis: 30_000 },
     ]);
   });
 
   it.each([
-    { mode: "prefer", want: [{ ...handshakeOptions(), rejectUnauthorized: false }, false] },
-    { mode: "allow", want: [false, { ...handshakeOptions(), rejectUnauthorized: false }] },
+    { mode: "prefer", want: [{ verifies: false }, false] },
+    { mode: "allow", want: [false, { verifies: false }] },
   ])("tries both kinds of connection with sslmode=$mode", ({ mode, want }) => {
     expect(connectionSettings(`sslmode=${mode}`, {}).map(({ ssl }) => ssl)).toEqual(want);
   });
@@ -65,12 +64,15 @@ describe("connectionSettings", () => {
   it.each([
     { text: String.raw`password=two\ words\\ user = u`, want: { password: "two words\\", user: "u" } },
     { text: String.raw`password=\'a'b dbname=''user=u`, want: { password: "'a'b", database: "u" } },
-    { text: "search_path='a, b' options=-e role=r", want: { options: String.raw`-e -c search_path=a,\ b -c role=r` } },
-    { text: "postgres://h/d?app.tenant=a+b&keepalives=1", want: { options: String.raw`-c app.tenant=a\ b` } },
-    { text: "database=d fallback_application_name=f", want: { database: "d", application_name: "f" } },
+    {
+      text: "search_path='a, b' options=-e role=r",
+      want: { parameters: { options: "-e", search_path: "a, b", role: "r" } },
+    },
+    { text: "postgres://h/d?app.tenant=a+b&keepalives=1", want: { parameters: { "app.tenant": "a b" } } },
+    { text: "database=d fallback_application_name=f", want: { database: "d", parameters: { application_name: "f" } } },
     {
       text: "sslinline=true sslcert=C sslkey=K sslrootcert=R",
-      want: { ssl: { cert: "C", key: "K", ca: "R", ...handshakeOptions(), rejectUnauthorized: true } },
+      want: { ssl: { certificate: "C", key: "K", ca: "R", verifies: true } },
     },
   ])("honours $text", ({ text, want }) => {
     expect(connectionSettings(text, {})).toMatchObject([want]);
@@ -81,6 +83,7 @@ describe("connectionSettings", () => {
     { text: "password= 'hunter2", want: "not valid after 0" },
     { text: "password=hunter2\\", want: "not valid after 0" },
     { text: "postgres://u:hunter2@a:1,b:2/d", want: "not a valid URL" },
+    { text: "postgres://h/d?role=a%00user%00hunter2", want: "null character" },
     { text: "connect_timeout=soon", want: "connect_timeout must be a whole number" },
     { text: "target_session_attrs=standby", want: "this value of target_session_attrs" },
     { text: "sslkey='-----BEGIN hunter2'", want: "unless sslinline is true" },
@@ -105,7 +108,7 @@ describe("connectionSettings", () => {
     mkdirSync(path.join(USERPROFILE, ".postgresql"));
     writeFileSync(path.join(USERPROFILE, ".postgresql", "postgresql.crt"), "certificate");
     expect(connectionSettings("host=h", { USERPROFILE, USERNAME: "u" })).toMatchObject([
-      { user: "u", ssl: { cert: "certificate" } },
+      { user: "u", ssl: { certificate: "certificate" } },
     ]);
   });
 
@@ -116,14 +119,14 @@ describe("connectionSettings", () => {
     {
       name: "verifies the server if there is a root certificate",
       env: { PGSSLROOTCERT: file },
-      want: { ssl: { ...handshakeOptions(), rejectUnauthorized: true, ca: content } },
+      want: { ssl: { verifies: true, ca: content } },
     },
     {
       name: "presents a client certificate",
       env: { PGSSLCERT: file, PGSSLKEY: file },
-      want: { ssl: { cert: content, key: content } },
+      want: { ssl: { certificate: content, key: content } },
     },
-    { name: "passes session options", env: { PGOPTIONS: "-c role=r" }, want: { options: "-c role=r" } },
+    { name: "passes session options", env: { PGOPTIONS: "-c role=r" }, want: { parameters: { options: "-c role=r" } } },
   ])("$name", ({ env, want }) => {
     expect(connectionSettings("sslmode=require", env)).toMatchObject([want]);
   });

@@ -1,15 +1,25 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { handshakeOptions } from "@landform/http";
+import type { TlsSettings } from "@landform/http";
 import type { ProcessEnvironment } from "@landform/system";
 import type { ClientConfig } from "pg";
 import { parseConnectionString } from "./connection-string.js";
 import { passwordInFile } from "./password-file.js";
 
-export interface ConnectionConfig extends ClientConfig {
+export interface ConnectionConfig extends Omit<ClientConfig, "ssl"> {
+  readonly ssl: PgTls | false;
+  /** The source of trusted certificates and `GODEBUG`. */
+  readonly env: ProcessEnvironment;
+  /** What the startup message has besides the user and the database. */
+  readonly parameters: Readonly<Record<string, string>>;
   readonly password: string | (() => string);
   /** Refuse a server that does not authenticate with SCRAM bound to the TLS connection. */
   readonly requiresChannelBinding?: true;
+}
+
+export interface PgTls extends TlsSettings {
+  /** Accept a trusted certificate for any host, as `verify-ca` does. */
+  readonly ignoresName?: true;
 }
 
 /** The keywords that the client acts on, each with the variable that supplies its default. */
@@ -67,8 +77,12 @@ export function connectionSettings(text: string, env: ProcessEnvironment): reado
   const port = wholeNumber("port", word("port") || "5432");
   const user = word("user") || (env.USER ?? env.USERNAME ?? "");
   const database = given.get("dbname") || word("database") || word("dbname") || user;
-  const options = [word("options"), ...serverOptions(given)].filter((option) => option !== "").join(" ");
   const application = word("application_name") || word("fallback_application_name");
+  const parameters = {
+    ...(word("options") !== "" && { options: word("options") }),
+    ...(application !== "" && { application_name: application }),
+    ...sessionSettings(given),
+  };
   const home = homeOf(env);
   const passfile = word("passfile") || (home && path.join(home, ".pgpass"));
   const storedPassword = (): string => {
@@ -85,8 +99,8 @@ export function connectionSettings(text: string, env: ProcessEnvironment): reado
     user,
     database,
     password: word("password") || storedPassword,
-    ...(options !== "" && { options }),
-    ...(application !== "" && { application_name: application }),
+    parameters,
+    env,
     ...channelBinding(word("channel_binding")),
     ssl,
     connectionTimeoutMillis: 1000 * wholeNumber("connect_timeout", word("connect_timeout") || "30"),
@@ -103,14 +117,16 @@ function wholeNumber(name: string, text: string): number {
 }
 
 /** As in Terraform, any other keyword is a setting of the session, and the server refuses one that it does not know. */
-function serverOptions(given: ReadonlyMap<string, string>): readonly string[] {
-  return [...given].flatMap(([name, value]) => {
+function sessionSettings(given: ReadonlyMap<string, string>): Readonly<Record<string, string>> {
+  const settings = [...given].filter(([name, value]) => {
+    // It would end the value, and the rest would become another setting.
+    if (`${name}${value}`.includes("\0")) throw new Error("conn_str contains a null character. Remove it");
     const accepted = fixed.get(name);
     if (accepted?.test(value) === false)
       throw new Error(`the pg backend does not support this value of ${name}. Remove it from conn_str`);
-    if (accepted !== undefined || Object.hasOwn(variables, name)) return [];
-    return `-c ${`${name}=${value}`.replaceAll(/[\s\\]/g, "\\$&")}`;
+    return accepted === undefined && !Object.hasOwn(variables, name);
   });
+  return Object.fromEntries(settings);
 }
 
 function channelBinding(mode: string): Pick<ConnectionConfig, "enableChannelBinding" | "requiresChannelBinding"> {
@@ -120,17 +136,17 @@ function channelBinding(mode: string): Pick<ConnectionConfig, "enableChannelBind
   throw new Error("channel_binding must be disable, prefer or require");
 }
 
-function tlsChoices(word: Lookup, env: ProcessEnvironment): readonly ClientConfig["ssl"][] {
+function tlsChoices(word: Lookup, env: ProcessEnvironment): readonly ConnectionConfig["ssl"][] {
   const mode = word("sslmode") || "require";
   // PostgreSQL offers no TLS on Unix sockets.
   if (mode === "disable" || word("host").startsWith("/")) return [false];
-  if (mode === "allow") return [false, tlsOptions("require", word, env)];
-  if (mode === "prefer") return [tlsOptions("require", word, env), false];
-  if (["require", "verify-ca", "verify-full"].includes(mode)) return [tlsOptions(mode, word, env)];
+  if (mode === "allow") return [false, tlsSettings("require", word, env)];
+  if (mode === "prefer") return [tlsSettings("require", word, env), false];
+  if (["require", "verify-ca", "verify-full"].includes(mode)) return [tlsSettings(mode, word, env)];
   throw new Error(`pq: unsupported sslmode "${mode}"; use disable, allow, prefer, require, verify-ca or verify-full`);
 }
 
-function tlsOptions(mode: string, word: Lookup, env: ProcessEnvironment): ClientConfig["ssl"] {
+function tlsSettings(mode: string, word: Lookup, env: ProcessEnvironment): PgTls {
   const home = homeOf(env);
   const isInline = word("sslinline") === "true";
   const read = (name: "sslcert" | "sslkey" | "sslrootcert", value: string): string => {
@@ -147,19 +163,18 @@ function tlsOptions(mode: string, word: Lookup, env: ProcessEnvironment): Client
   const certificate = word("sslcert") || usual("postgresql.crt");
   const key = word("sslkey") || (certificate && usual("postgresql.key"));
   const client = {
-    ...handshakeOptions(),
-    ...(certificate !== "" && { cert: read("sslcert", certificate) }),
+    ...(certificate !== "" && { certificate: read("sslcert", certificate) }),
     ...(key !== "" && { key: read("sslkey", key) }),
     ...(word("sslpassword") !== "" && { passphrase: word("sslpassword") }),
   };
-  if (root === "system") return { ...client, rejectUnauthorized: true };
+  if (root === "system") return { ...client, verifies: true };
   // As in libpq, `require` means `verify-ca` if the root certificate exists.
   const hasRoot = isInline ? root !== "" : existsSync(root);
-  if (mode === "require" && !hasRoot) return { ...client, rejectUnauthorized: false };
+  if (mode === "require" && !hasRoot) return { ...client, verifies: false };
   return {
     ...client,
-    rejectUnauthorized: true,
+    verifies: true,
     ...(root !== "" && { ca: read("sslrootcert", root) }),
-    ...((mode === "verify-ca" || mode === "require") && { checkServerIdentity: () => undefined }),
+    ...((mode === "verify-ca" || mode === "require") && { ignoresName: true }),
   };
 }

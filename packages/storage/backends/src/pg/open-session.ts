@@ -1,4 +1,7 @@
-import { Client } from "pg";
+import type { ConnectionOptions } from "node:tls";
+import { messageOf } from "@landform/diagnostics";
+import { handshakeAdvice, tlsOptions } from "@landform/http";
+import { Client, type ClientConfig } from "pg";
 import type { ConnectionConfig } from "./connection-settings.js";
 
 export interface PgSession {
@@ -12,6 +15,7 @@ const notBound = "channel_binding is require, but the server does not offer SCRA
 /** Connect and authenticate. Rejects if that fails. */
 export async function openSession(config: ConnectionConfig, onError: (client: Client) => void): Promise<PgSession> {
   let isBound = false;
+  let isShakingHands = false;
   let announcedPid: number | undefined;
   const checkBinding = (): void => {
     if (config.requiresChannelBinding && !isBound) throw new Error(notBound);
@@ -20,8 +24,14 @@ export async function openSession(config: ConnectionConfig, onError: (client: Cl
     checkBinding();
     return typeof config.password === "string" ? config.password : config.password();
   };
-  const client = new Client({ ...config, password });
+  const client = new ClientWithParameters({ ...config, password, ssl: await sslOptions(config) }, config.parameters);
   client.on("error", () => onError(client));
+  client.connection.once("sslconnect", () => {
+    isShakingHands = true;
+    client.connection.stream.once("secureConnect", () => {
+      isShakingHands = false;
+    });
+  });
   client.connection.once("authenticationSASL", ({ mechanisms }: { readonly mechanisms: readonly string[] }) => {
     isBound = config.ssl !== false && mechanisms.includes("SCRAM-SHA-256-PLUS");
   });
@@ -36,6 +46,30 @@ export async function openSession(config: ConnectionConfig, onError: (client: Cl
     return { client, isPooled: rows[0]?.pid !== announcedPid };
   } catch (error) {
     client.connection.stream.destroy();
-    throw error;
+    const hasStalled = isShakingHands && messageOf(error) === "timeout expired";
+    throw hasStalled ? new Error(`TLS handshake timeout ${handshakeAdvice}`, { cause: error }) : error;
+  }
+}
+
+async function sslOptions({ ssl, env }: ConnectionConfig): Promise<ConnectionOptions | false> {
+  if (ssl === false) return false;
+  return { ...(await tlsOptions(env, ssl)), ...(ssl.ignoresName && { checkServerIdentity: () => undefined }) };
+}
+
+/**
+ * Sends each setting as a parameter of its own in the startup message, as Terraform does. A pooler may refuse them
+ * inside `options`, and would pass the effect of a later `SET` on to its other clients.
+ */
+class ClientWithParameters extends Client {
+  readonly #parameters: ConnectionConfig["parameters"];
+
+  constructor(config: ClientConfig, parameters: ConnectionConfig["parameters"]) {
+    super(config);
+    this.#parameters = parameters;
+  }
+
+  /** Overrides a method that the library's types omit. */
+  getStartupConf(): Readonly<Record<string, string>> {
+    return { user: this.user ?? "", database: this.database ?? "", ...this.#parameters };
   }
 }

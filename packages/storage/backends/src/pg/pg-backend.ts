@@ -101,7 +101,7 @@ class PgBackend implements Backend {
       table: this.#table,
       workspace,
       creationKey: creationKey(this.#settings, this.#context),
-      application: this.#configs[0]?.application_name ?? "landform",
+      application: this.#configs[0]?.parameters.application_name ?? "landform",
     };
     const store = new PgStateStore(
       new PgConnection(this.#configs, this.#context.patience?.timeoutMs),

@@ -1,7 +1,6 @@
-import { readdir, readFile } from "node:fs/promises";
-import path from "node:path";
+import { readFile } from "node:fs/promises";
 import { fileProblem } from "@landform/diagnostics";
-import type { TlsSettings } from "@landform/http";
+import { readCertificateFolder, type TlsSettings } from "@landform/http";
 import { located } from "@landform/system";
 import { firstNonEmpty, type KeyProviderContext } from "../key-service.js";
 
@@ -14,10 +13,11 @@ export function openbaoVariable(env: KeyProviderContext["env"], name: string): s
 export async function openbaoTls({ env, directory }: KeyProviderContext): Promise<TlsSettings | string> {
   const variable = (name: string) => openbaoVariable(env, name);
   const file = async (name: string) => variable(name) && readFile(located(directory, variable(name)), "utf8");
-  const authorities = async () =>
-    (await file("CACERT")) ||
-    variable("CACERT_BYTES") ||
-    (variable("CAPATH") && readFolder(located(directory, variable("CAPATH"))));
+  const authorities = async (): Promise<string | undefined> => {
+    if (variable("CACERT")) return file("CACERT");
+    if (variable("CACERT_BYTES")) return variable("CACERT_BYTES");
+    return variable("CAPATH") ? readCertificateFolder(located(directory, variable("CAPATH"))) : undefined;
+  };
   const pems = await Promise.all([authorities(), file("CLIENT_CERT"), file("CLIENT_KEY")]).catch(fileProblem);
   if (typeof pems === "string") return `cannot read the TLS files for OpenBao: ${pems}`;
   const [ca, certificate, key] = pems;
@@ -25,14 +25,8 @@ export async function openbaoTls({ env, directory }: KeyProviderContext): Promis
   const serverName = variable("TLS_SERVER_NAME");
   return {
     verifies: !/^(1|t|true)$/i.test(variable("SKIP_VERIFY")),
-    ...(ca && { ca }),
+    ...(ca !== undefined && { ca }),
     ...(certificate && { certificate, key }),
     ...(serverName && { serverName }),
   };
-}
-
-async function readFolder(folder: string): Promise<string> {
-  const entries = await readdir(folder, { withFileTypes: true });
-  const files = entries.filter((entry) => !entry.isDirectory() && !entry.name.startsWith(".."));
-  return (await Promise.all(files.map(({ name }) => readFile(path.join(folder, name), "utf8")))).join("\n");
 }
