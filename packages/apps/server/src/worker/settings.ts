@@ -42,6 +42,7 @@ const alwaysPassed = [
   "TZ",
   "SSL_CERT_FILE",
   "SSL_CERT_DIR",
+  "GODEBUG",
   "HTTP_PROXY",
   "HTTPS_PROXY",
   "NO_PROXY",

@@ -12,8 +12,25 @@ export interface PgSession {
 
 const notBound = "channel_binding is require, but the server does not offer SCRAM with channel binding over TLS";
 
-/** Connect and authenticate. Rejects if that fails. */
+/** Connection strings often have these settings, and none of them changes how a state is stored. */
+const dispensable =
+  /^(timezone|datestyle|intervalstyle|extra_float_digits|standard_conforming_strings|search_path|\w+_timeout)$/i;
+
+/**
+ * Connect and authenticate. Rejects if that fails. The driver can send settings only inside `options`, which PgBouncer may
+ * refuse, so a second attempt leaves out the dispensable ones. A later `SET` would reach the pooler's other clients.
+ */
 export async function openSession(config: ConnectionConfig, onError: (client: Client) => void): Promise<PgSession> {
+  try {
+    return await connect(config, onError);
+  } catch (error) {
+    if (!messageOf(error).startsWith("unsupported startup parameter")) throw error;
+    const needed = Object.entries(config.parameters).filter(([name]) => !dispensable.test(name));
+    return connect({ ...config, parameters: Object.fromEntries(needed) }, onError);
+  }
+}
+
+async function connect(config: ConnectionConfig, onError: (client: Client) => void): Promise<PgSession> {
   let isBound = false;
   let isShakingHands = false;
   let announcedPid: number | undefined;
@@ -24,7 +41,7 @@ export async function openSession(config: ConnectionConfig, onError: (client: Cl
     checkBinding();
     return typeof config.password === "string" ? config.password : config.password();
   };
-  const client = new ClientWithParameters({ ...config, password, ssl: await sslOptions(config) }, config.parameters);
+  const client = new Client({ ...config, ...startupOptions(config), password, ssl: await sslOptions(config) });
   client.on("error", () => onError(client));
   client.connection.once("sslconnect", () => {
     isShakingHands = true;
@@ -56,20 +73,10 @@ async function sslOptions({ ssl, env }: ConnectionConfig): Promise<ConnectionOpt
   return { ...(await tlsOptions(env, ssl)), ...(ssl.ignoresName && { checkServerIdentity: () => undefined }) };
 }
 
-/**
- * Sends each setting as a parameter of its own in the startup message, as Terraform does. A pooler may refuse them
- * inside `options`, and would pass the effect of a later `SET` on to its other clients.
- */
-class ClientWithParameters extends Client {
-  readonly #parameters: ConnectionConfig["parameters"];
-
-  constructor(config: ClientConfig, parameters: ConnectionConfig["parameters"]) {
-    super(config);
-    this.#parameters = parameters;
-  }
-
-  /** Overrides a method that the library's types omit. */
-  getStartupConf(): Readonly<Record<string, string>> {
-    return { user: this.user ?? "", database: this.database ?? "", ...this.#parameters };
-  }
+function startupOptions({ parameters }: ConnectionConfig): Pick<ClientConfig, "application_name" | "options"> {
+  const { application_name, options = "", ...settings } = parameters;
+  const flags = Object.entries(settings).map(
+    ([name, value]) => `-c ${`${name}=${value}`.replaceAll(/[\s\\]/g, "\\$&")}`,
+  );
+  return { application_name, options: [options, ...flags].filter((each) => each !== "").join(" ") };
 }
