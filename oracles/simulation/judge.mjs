@@ -1,140 +1,179 @@
-// Judges an apply by what is in the cloud. An empty next plan would show neither a lost trigger nor two different passwords.
+// Compares two outcomes by what is in the cloud. A fault is `{ kind, owner, text }`.
 //
-// An outcome is `{ error, output, calls, objects, stored }`: the last command's first error, all that was printed, the writes, the cloud's
-// objects, and the state's resource instances. `before` has the cloud's objects at the start.
-import { dependenciesOf, nodeOf } from "../../tests/kit/cloud/graph.mjs";
+// The `context` has the commit's `graph`, the `graphs` of all commits so far, the `way` to apply, and the `trouble` if it has struck.
+import { nodeOf } from "../../tests/kit/cloud/graph.mjs";
 import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
+import { numberPattern } from "../../tests/kit/cloud/spellings.mjs";
+import { plannedLosses } from "./messages.mjs";
+import { hasOwner, lineOf, nameOfCall, nodeIdOf, parentsOf } from "./owners.mjs";
+import { ignoredLifecycles, isHarmOfStaging, lostTriggers, splitSecrets } from "./staging-harms.mjs";
 
-export const nodeIdOf = ({ owner }) => owner.split("[")[0];
+export const hasFault = (faults, { text }) => faults.some((each) => each.text === text);
+const onlyIn = (one, other) => one.filter((fault) => !hasFault(other, fault));
+const keeps = ({ objects }, { serial }) => objects.some((each) => each.serial === serial);
+const keptData = (outcome) => outcome.before.filter((old) => keeps(outcome, old));
 
-/** Why an apply has not ended well, as sentences: it has failed, or the state and the cloud differ. */
-export function flawsOf({ error, objects, stored }) {
-  if (error !== undefined) return [`it fails: ${error}`];
-  const managed = stored.filter((each) => "name" in each);
-  const isIn = (list, one) =>
-    list.some((other) => ["id", "owner", ...argumentNames].every((name) => one[name] === other[name]));
+/** Why an apply has not ended well: it has failed, or the state and the cloud differ. */
+export const flawsOf = (outcome) => (outcome.error === undefined ? mismatchesOf(outcome) : failuresOf(outcome));
+
+/** How `ours` is worse than `control`. What the control does wrong excuses only faults of the objects that it concerns. */
+export function findWorse(ours, control, context) {
+  const haveSucceeded = ours.error === undefined && control.error === undefined;
+  const hasFailedFirst = context.trouble?.kind === "failure";
+  const faults = [
+    ...lostData(ours, control, context),
+    ...ownFailures(ours, control, context),
+    ...(ours.error === undefined ? ownMismatches(ours, control) : worseAfterFailure(ours, control, context)),
+    ...(hasFailedFirst ? worseAfterFailure(ours.applies[0], control.applies[0], context) : []),
+    ...(haveSucceeded ? otherResults(ours, control, context) : []),
+  ];
+  const harmed = harmedIn(control, context);
+  return faults.filter((fault) => !harmed.some((harm) => concerns(harm, fault, context)));
+}
+
+export function isBetter(ours, control) {
+  if (flawsOf(ours).length > 0) return false;
+  return flawsOf(control).length > 0 || keptData(ours).length > keptData(control).length;
+}
+
+/** The objects that the control has lost, created over each other, or changed against their lifecycle. */
+function harmedIn(control, { graph, way }) {
+  const overwritten = control.calls.flatMap((call) => {
+    const old = control.before.find(({ serial }) => serial === call.object?.serial);
+    return call.operation === "create" && old && old.owner !== call.owner ? [old, call] : [];
+  });
   return [
-    ...managed.filter((each) => !isIn(objects, each)).map(({ owner }) => `the cloud lacks ${owner}`),
-    ...objects.filter((each) => !isIn(managed, each)).map(({ owner }) => `the state lacks ${owner}`),
+    ...overwritten,
+    ...mismatchesOf(control).filter((fault) => fault.kind !== "ignored" && hasFinished(control, fault)),
+    ...(way === "direct" ? [] : ignoredLifecycles(control, graph)),
   ];
 }
 
-/** How `ours` is worse than `control`, as sentences. Nothing is worse than a control that has not ended well. */
-export function findWorse(ours, control, context) {
-  const { graph, before, wasInterrupted, way } = context;
-  if (flawsOf(control).length > 0 || ignoresLifecycle(control, context) || overwritesOthers(control, before)) return [];
+/** Harm reaches what depends on its object. An apply may also fail further up, or as a whole, rather than do that harm. */
+function concerns(harm, fault, { graphs }) {
+  if (fault.owner === undefined || lineOf(graphs, fault).includes(nodeIdOf(harm))) return true;
+  return fault.kind === "failure" && lineOf(graphs, harm).includes(nodeIdOf(fault));
+}
+
+/** The writes of the last apply that have failed for good. Any other error has no owner. */
+function failuresOf(outcome) {
+  if (outcome.error === undefined) return [];
+  const { calls } = outcome.applies?.at(-1) ?? outcome;
+  const failures = calls
+    .filter(
+      (call) =>
+        call.error && calls.findLast((each) => nameOfCall(each) === nameOfCall(call) && each.id === call.id) === call,
+    )
+    .map((call) => ({ kind: "failure", owner: call.owner, call, text: `${nameOfCall(call)} fails: ${call.error}` }));
+  return failures.length > 0 ? failures : [{ kind: "failure", text: `it fails: ${outcome.error}` }];
+}
+
+export function mismatchesOf({ objects, stored }) {
+  const managed = stored.filter(({ name }) => name !== null);
+  const compared = ["id", "owner", ...argumentNames.filter((name) => name !== "size")];
+  const findIn = (list, one) => list.find((other) => compared.every((name) => one[name] === other[name]));
+  const faults = (kind, text, list) => list.map(({ owner }) => ({ kind, owner, text: `${text} ${owner}` }));
+  const missing = managed.filter((each) => !findIn(objects, each));
+  const untracked = objects.filter((each) => !findIn(managed, each));
+  const ignored = managed.filter((each) => (findIn(objects, each) ?? each).size !== each.size);
+  return [
+    ...faults("missing", "the cloud lacks", missing),
+    ...faults("untracked", "the state lacks", untracked),
+    ...faults("ignored", "the cloud has ignored the update of", ignored),
+  ];
+}
+
+/** A control that fails is a measure only for the objects that it has finished. */
+function hasFinished(control, { owner, call }) {
+  if (control.error === undefined) return true;
+  const isLike = (other) => (other.operation === "delete") === (call?.operation === "delete");
+  const isDone = control.calls.some((other) => other.owner === owner && isLike(other) && !other.error);
+  return isDone && !failuresOf(control).some((failure) => nodeIdOf(failure) === nodeIdOf({ owner }));
+}
+
+function ownFailures(ours, control, { trouble }) {
   // A control whose stages have stored different passwords has done the harm that landform fails rather than do.
   if (ours.error?.startsWith("Ephemeral value would differ") && splitSecrets(control.objects).length > 0) return [];
-  if (ours.error !== undefined && !wasInterrupted && splitSecrets(control.objects, before).some(isHarmOfStaging))
-    return [];
-  const flaws = flawsOf(ours);
-  if (flaws.length > 0) return flaws;
-  const onlyIn = (one, other, list) => list(one).filter((each) => !list(other).includes(each));
-  const described = (outcome) => describeObjects(outcome, graph);
+  if (trouble === undefined && splitSecrets(control.objects, control.before).some(isHarmOfStaging)) return [];
+  return failuresOf(ours).filter((failure) => hasFinished(control, failure));
+}
+
+function ownMismatches(ours, control) {
+  // The apply after a failure repairs what the control has lost before, if it had got that far.
+  const shared = control.applies.flatMap((apply) => mismatchesOf(apply).filter((fault) => hasFinished(apply, fault)));
+  return onlyIn(mismatchesOf(ours), shared).filter((fault) => hasFinished(control, fault));
+}
+
+/** A control does not keep what it has only failed to destroy, or what it has lost track of and created again. */
+function lostData(ours, control, { way }) {
+  // A control that fails in a stage has not printed its whole plan.
+  const plans = way === "direct" ? [control] : [control, ours];
+  const planned = control.error === undefined ? [] : plans.flatMap(plannedLosses);
+  const isDoomed = (old) => [old, ...parentsOf(old, ours.before)].some(({ owner }) => planned.includes(owner));
+  const isOverwritten = ({ serial }) =>
+    control.calls.some(({ operation, object }) => operation === "create" && object?.serial === serial);
+  return keptData(control)
+    .filter((old) => !keeps(ours, old) && !isDoomed(old) && !isOverwritten(old))
+    .map(({ owner, serial }) => ({ kind: "data", owner, text: `data is lost in ${serial}` }));
+}
+
+/** A failed apply must keep track of what it has touched. It must not leave an object destroyed that the control has after the same failures. */
+function worseAfterFailure(ours, control, { graphs }) {
+  if (ours.error === undefined) return [];
+  const untracked = ({ objects, stored, calls }) =>
+    objects
+      .filter((object) => calls.some((call) => (call.id ?? call.object?.id) === object.id))
+      .filter((object) => !stored.some(({ id }) => id === object.id))
+      .map(({ owner }) => ({ kind: "untracked", owner, text: `after a failure, the state lacks ${owner}` }));
+  const failures = failuresOf(ours);
+  const isComparable = failures.every((failure) => failure.owner && hasOwner(failuresOf(control), failure));
+  const needsFailed = (old) => failures.some((failure) => lineOf(graphs, old).includes(nodeIdOf(failure)));
+  const isReplacedByControl = (old) => hasOwner(control.objects, old) && !keeps(control, old);
+  const down = ours.before
+    .filter((old) => isComparable && !hasOwner(ours.objects, old) && isReplacedByControl(old) && !needsFailed(old))
+    .map(({ owner }) => ({ kind: "down", owner, text: `an unrelated failure leaves ${owner} destroyed` }));
+  return [...onlyIn(untracked(ours), untracked(control)), ...down];
+}
+
+function otherResults(ours, control, { graph, way, trouble }) {
+  const [here, there] = [ours, control].map((outcome) => describeObjects(outcome, graph));
+  const mismatches = mismatchesOf(ours).filter(({ kind }) => kind !== "ignored");
+  const differences = [
+    ...onlyIn(there, here).map(({ owner, text }) => ({ kind: "other", owner, text: `only the control has ${text}` })),
+    ...onlyIn(here, there).map(({ owner, text }) => ({ kind: "other", owner, text: `the control lacks ${text}` })),
+  ];
   // No tool carries a trigger or an ephemeral value from a failed command to the next.
-  const hidden = ({ objects }) =>
-    wasInterrupted ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
-  const kept = (outcome) => keptData(outcome, before);
+  const hidden = ({ objects, before }) =>
+    trouble ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
   return [
-    ...onlyIn(control, ours, described).map((text) => `only the control has ${text}`),
-    ...onlyIn(ours, control, described).map((text) => `the control lacks ${text}`),
-    ...onlyIn(control, ours, kept)
-      .filter((serial) => !wasOverwritten(serial, control))
-      .map((serial) => `data is lost in ${serial}`),
+    // A lost object is a fault already, and makes the values that others have from it outdated.
+    ...differences.filter((fault) => !mismatches.some((each) => concerns(each, fault, { graphs: [graph] }))),
     // Rounds plan fewer needless replacements than the control, and an object that no plan replaces keeps its password.
-    ...onlyIn(ours, control, hidden).filter((fault) => way === "direct" || isHarmOfStaging(fault)),
+    ...onlyIn(hidden(ours), hidden(control)).filter((fault) => way === "direct" || isHarmOfStaging(fault)),
   ];
 }
 
-/** Staging with -target can lose a trigger, or the order of `create_before_destroy`. That is no good end either. */
-function ignoresLifecycle({ objects, calls, output }, { graph, before, way }) {
-  if (way === "direct") return false;
-  const inheriting = graph.nodes.flatMap((node) => (node.createsFirst ? [...dependenciesOf(graph, node)] : []));
-  const isCreatedLater = ({ owner }, index) =>
-    calls.slice(index).some((call) => call.operation === "create" && call.owner === owner);
-  const isCalled = (operation, { owner }) => calls.some((call) => call.operation === operation && call.owner === owner);
-  const vanishesBeforeSuccessor = (old) =>
-    nodeOf(graph, nodeIdOf(old))?.createsFirst &&
-    !objects.some(({ serial }) => serial === old.serial) &&
-    isCalled("create", old) &&
-    !isCalled("delete", old);
-  return (
-    lostTriggers(objects, before, graph, output).length > 0 ||
-    before.some(vanishesBeforeSuccessor) ||
-    calls.some(
-      (call, index) =>
-        call.operation === "delete" && inheriting.includes(nodeIdOf(call)) && isCreatedLater(call, index),
-    )
-  );
-}
-
-/** A control that has lost track of its objects may create one over another's, and so hand over that one's data. */
-function overwritesOthers({ calls }, before) {
-  const isOfOther = ({ owner, object }) => before.some((old) => old.serial === object?.serial && old.owner !== owner);
-  return calls.some((call) => call.operation === "create" && isOfOther(call));
-}
-
-/** Whether a fault is one that staging with -target causes, and that a single apply does not. */
-export const isHarmOfStaging = (fault) => /^(a trigger is lost|two new passwords)/.test(fault);
-
-export function isBetter(ours, control, { before }) {
-  if (flawsOf(ours).length > 0) return false;
-  return flawsOf(control).length > 0 || keptData(ours, before).length > keptData(control, before).length;
-}
-
-/** A control that has lost track of an object, and then created another over it, has kept the data by accident. */
-function wasOverwritten(serial, { objects, calls = [] }) {
-  const { owner } = objects.find((each) => each.serial === serial);
-  return calls.some((call) => call.operation === "create" && call.owner === owner && !call.error);
-}
-
-function keptData({ objects }, before) {
-  return before.map(({ serial }) => serial).filter((serial) => objects.some((each) => each.serial === serial));
-}
-
-/** A kept object has another serial number than a new one, so only a number that names no present object is shown. */
+/**
+ * A kept object has another serial than a new one, so a serial is shown only as present or outdated. So is a numeric name that may
+ * be computed from a serial. `mismatchesOf` judges the size.
+ */
 function describeObjects({ objects, stored }, graph) {
   const serialsOf = ({ serial, name }) => [serial, name.replace("generated-", "")];
   const present = new Set([...objects.flatMap(serialsOf), ...stored.map(({ id }) => id)]);
-  return objects.map((object) => {
-    const names = argumentNames.filter(
-      (name) => object[name] !== null && name !== nodeOf(graph, nodeIdOf(object))?.ignored,
-    );
-    const text = `${object.owner} with ${names.map((name) => `${name}=${object[name]}`).join(" ")}`;
-    return text.replace(/([\w[\]]+)#\d+/g, (serial, owner) => (present.has(serial) ? owner.split("[")[0] : "outdated"));
-  });
-}
-
-/** The old objects whose `replace_triggered_by` names something that has really changed, or that the printed `plans` change. */
-function lostTriggers(objects, before, graph, plans = "") {
-  const hasFired = ({ node, attribute }) => {
-    const [old, now] = [before, objects].map((list) => list.find(({ owner }) => [node, `${node}[0]`].includes(owner)));
-    const target = nodeOf(graph, node);
-    const firesInPlan = attribute === undefined || (target?.values[attribute]?.kind ?? "literal") !== "literal";
-    if (
-      target &&
-      firesInPlan &&
-      new RegExp(`\\.${target.label}(\\[\\d+\\])? (will be updated|must be replaced)`).test(plans)
-    )
-      return true;
-    return old && now && (attribute ? [attribute] : ["id", ...argumentNames]).some((name) => old[name] !== now[name]);
+  const describeSerial = (serial, owner) => (present.has(serial) ? nodeIdOf({ owner }) : "outdated");
+  const describeNumber = (number) => {
+    const bearer = objects.find(({ name }) => name === number);
+    if (bearer === undefined) return "outdated";
+    const isFixed = ["literal", "setting"].includes(nodeOf(graph, nodeIdOf(bearer))?.values.name?.kind);
+    return isFixed ? number : nodeIdOf(bearer);
   };
-  return objects
-    .filter(({ serial }) => before.some((old) => old.serial === serial))
-    .filter((object) => hasFired(nodeOf(graph, nodeIdOf(object))?.trigger ?? {}))
-    .map(({ owner }) => `a trigger is lost for ${owner}`);
-}
-
-/** Two passwords that both are as they were `before` are not the work of this apply. */
-function splitSecrets(objects, before = []) {
-  const isOld = (object) => before.some(({ serial, secret }) => serial === object.serial && secret === object.secret);
-  const users = objects.filter(({ secret }) => secret);
-  return users.flatMap((one) =>
-    users
-      .filter((other) => one.owner < other.owner && one.secret !== other.secret && !(isOld(one) && isOld(other)))
-      .map(
-        (other) =>
-          `${isOld(one) || isOld(other) ? "an old and a new password" : "two new passwords"} differ in ${one.owner} and ${other.owner}`,
-      ),
-  );
+  return objects.map((object) => {
+    const leftOut = ["size", nodeOf(graph, nodeIdOf(object))?.ignored];
+    const names = argumentNames.filter((name) => object[name] !== null && !leftOut.includes(name));
+    const text = `${object.owner} with ${names.map((name) => `${name}=${object[name]}`).join(" ")}`;
+    return {
+      owner: object.owner,
+      text: text.replace(/([\w[\]]+)#\d+/g, describeSerial).replace(numberPattern, describeNumber),
+    };
+  });
 }

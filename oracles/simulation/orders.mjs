@@ -24,21 +24,40 @@ export function furtherOrders(seed, calls) {
   ];
 }
 
-/** Returns a function that holds a call until no other has arrived for `quietMs`, and it has the lowest rank. */
-export function createQueue(order, quietMs) {
+/** Whether an order would choose the same calls again, among those that were waiting. */
+export const repeats = (order, calls) =>
+  calls.every((call) => call.waiting.every((other) => order(call) <= order(other)));
+
+/** The calls that `isSlow` accepts go on only when nothing else can. */
+export const withSlow = (order, isSlow) => (call) => (isSlow(call) ? Number.MAX_SAFE_INTEGER : order(call));
+
+/**
+ * Returns a function that holds a call until it has the lowest rank, no other has arrived for `quietMs`, and the program is not busy.
+ * It resolves to the calls that were waiting then, with itself first.
+ */
+export function createQueue(order, quietMs, isBusy = () => false) {
   const waiting = [];
   let timer;
-  const releaseLater = () => {
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      waiting.sort((one, other) => one.rank - other.rank);
-      waiting.shift().release();
-      if (waiting.length > 0) releaseLater();
-    }, quietMs);
+  const releaseNext = () => {
+    if (!isBusy()) {
+      const calls = waiting.sort((one, other) => one.rank - other.rank).map(({ call }) => call);
+      waiting.shift().release(calls);
+    }
+    if (waiting.length > 0) timer = setTimeout(releaseNext, quietMs);
   };
   return (call) =>
     new Promise((release) => {
-      waiting.push({ rank: order(call), release });
-      releaseLater();
+      waiting.push({ call, rank: order(call), release });
+      clearTimeout(timer);
+      timer = setTimeout(releaseNext, quietMs);
     });
+}
+
+/**
+ * A queue for landform in this process. It sees when landform has started all the calls that it can, so the machine's load
+ * changes no order. It waits for provisioners too, unless a lock's process would make it wait for ever.
+ */
+export function createLocalQueue(order, isLocked = false) {
+  const work = isLocked ? /Req|Immediate/ : /Req|Immediate|Process/;
+  return createQueue(order, 1, () => process.getActiveResourcesInfo().some((name) => work.test(name)));
 }

@@ -1,5 +1,6 @@
 // A plan is the most that its apply may do. This compares the cloud's calls with the plan, as `show -json` prints it.
 import { argumentNames } from "../../tests/kit/cloud/provider.mjs";
+import { withPlainName } from "../../tests/kit/cloud/spellings.mjs";
 
 export const isWrite = ({ operation }) => ["create", "update", "delete"].includes(operation);
 export const isReplacement = ({ change }) => change.actions.includes("create") && change.actions.includes("delete");
@@ -20,7 +21,7 @@ export function findExcess(plan, calls) {
     const planned = changeFor(changesOf(plan), call);
     if (planned === undefined) return [`the plan does not ${call.operation} ${call.owner}`];
     if (call.operation !== "create" || call.object === undefined) return [];
-    const { after, after_unknown: unknown } = planned.change;
+    const [after, unknown] = [planned.change.after, planned.change.after_unknown].map(withPlainName);
     return argumentNames
       .filter((name) => !unknown[name] && after[name] !== call.object[name])
       .map((name) => `${planned.address}.${name} was planned as ${after[name]}, but is ${call.object[name]}`);

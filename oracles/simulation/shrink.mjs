@@ -27,6 +27,7 @@ const plainCommit = {
   edition: "1",
 };
 const features = [
+  "priorities",
   "list",
   "keysFrom",
   "trigger",

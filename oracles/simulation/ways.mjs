@@ -4,6 +4,9 @@ import { writeFiles } from "../../tests/kit/directories.mjs";
 import { findExcess, findOmissions } from "./plan-limits.mjs";
 import { unlocked } from "./world.mjs";
 
+/** With this parallelism, only an ordering rule holds a call back. */
+export const unlimited = 100;
+
 const wayFlags = { direct: [], rounds: ["-rounds"], all: ["-all"] };
 const roundLimit = 12;
 const replaceFlags = (addresses) => addresses.map((address) => `-replace=${address}`);
@@ -40,22 +43,36 @@ async function applyOnce(world, way, { graph, isSaved, parallelism, trouble }, r
 }
 
 /**
- * `control` is "terraform", or "landform" with its additions off. Where keys are unknown, it first applies only their source with
- * -target. With `stagesProvider`, it does the same for the source of a provider's setting. A `retired` object counts as if it had
- * always had `create_before_destroy`, without which Terraform cannot delete it.
+ * `control` is "terraform" or "exact". A `retired` object counts as if it had always had `create_before_destroy`, without which
+ * Terraform cannot delete it.
  */
-export async function applyWithControl(world, { control, stagesProvider }, { graph, retired }, requested) {
+export function applyWithControl(world, { control, stages }, { graph, retired }, requested) {
   if (retired) markCreatedFirst(world, retired);
-  writeFiles(world.directory, { "landform.hcl": "conditional_replacements = false\n" });
+  return applyInStages((flags) => applyPlainly(world, { control }, flags), graph, requested, stages);
+}
+
+/**
+ * Where keys are unknown, first apply only their source with -target. The `stages`, which are lists of nodes, come before that.
+ * `applyWith` makes one apply with some flags.
+ */
+export async function applyInStages(applyWith, graph, requested, stages = []) {
   let remaining = requested;
   const apply = async (targets = []) => {
     const flags = [...replaceFlags(remaining), ...targets.map((id) => `-target=${addressOf(nodeOf(graph, id))}`)];
-    const result = await world[control](["apply", "-auto-approve", unlocked, ...flags]);
+    let result = await applyWith(flags);
+    if (result.stderr.includes("Moved resource instances excluded")) {
+      await applyWith(["-refresh-only"]);
+      result = await applyWith(flags);
+    }
     remaining = remaining.filter((address) => !result.stdout.includes(`${address}: Creation complete`));
     return result;
   };
-  const staged = new Set();
-  for (let targets = stagesProvider ? [graph.inner.node] : []; ; ) {
+  for (const targets of stages) {
+    const stage = await apply(targets);
+    if (stage.code !== 0) return stage;
+  }
+  const staged = new Set(stages.flat());
+  for (let targets = []; ; ) {
     for (const target of targets) staged.add(target);
     const stage = targets.length > 0 ? await apply(targets) : undefined;
     if (stage !== undefined && stage.code !== 0) return stage;
@@ -65,6 +82,16 @@ export async function applyWithControl(world, { control, stagesProvider }, { gra
     targets = [...new Set(graph.nodes.filter(hasUnknownKeys).flatMap(({ keysFrom }) => keysFrom ?? []))];
     if (targets.every((target) => staged.has(target))) return result;
   }
+}
+
+/** One apply with Terraform, or with landform and `exact = true`. */
+export async function applyPlainly(world, { control, planFile, way = "direct" }, flags) {
+  writeFiles(world.directory, { "landform.hcl": "exact = true\n" });
+  const run = control === "exact" ? world.landform : world.terraform;
+  const common = [...wayFlags[way], unlocked, `-parallelism=${unlimited}`];
+  if (planFile === undefined) return run(["apply", "-auto-approve", ...common, ...flags]);
+  const planning = await run(["plan", `-out=${planFile}`, ...common, ...flags]);
+  return planning.code === 0 ? run(["apply", ...common, planFile]) : planning;
 }
 
 function markCreatedFirst({ directory, state }, label) {

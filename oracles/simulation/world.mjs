@@ -5,11 +5,12 @@ import { Cloud } from "../../tests/kit/cloud/cloud.mjs";
 import { codeOf } from "../../tests/kit/cloud/code.mjs";
 import { firstInstanceOf } from "../../tests/kit/cloud/graph.mjs";
 import { cloudProviders } from "../../tests/kit/cloud/provider.mjs";
+import { spellings } from "../../tests/kit/cloud/spellings.mjs";
 import { readFiles, removeDirectory, temporaryDirectory, writeFiles } from "../../tests/kit/directories.mjs";
 import { importSource } from "../../tests/kit/import-source.mjs";
 import { loadLandform } from "../../tests/kit/in-process.mjs";
 import { runTerraform } from "../unknowns/terraform.mjs";
-import { nodeIdOf } from "./judge.mjs";
+import { nodeIdOf } from "./owners.mjs";
 
 /** A lock costs a process, and the simulation has no two commands at once. */
 export const unlocked = "-lock=false";
@@ -18,8 +19,11 @@ export class World {
   cloud = new Cloud();
   #home = realpathSync(temporaryDirectory());
   #env = { PATH: process.env.PATH, HOME: this.#home, CHECKPOINT_DISABLE: "1", LANDFORM_DIALECT: "terraform" };
-  #landform = loadLandform((sdk) => cloudProviders(sdk, this.cloud));
-  #server;
+  #landform = loadLandform((sdk) => this.#providers(sdk));
+  #spelling = "name";
+  /** Terraform's providers, by spelling. */
+  #servers = {};
+  #serving;
   directory = path.join(this.#home, "root");
   /** Outside `directory`, whose files are all text. */
   planFile = path.join(this.#home, "plan");
@@ -33,14 +37,17 @@ export class World {
   landform = async (args) => this.#logged("landform", args, (await this.#landform)(args, this.directory, this.#env));
 
   terraform = async (args) => {
-    this.#server ??= await (await importSource("tests/kit/cloud/serve.mjs")).serveCloud(this.cloud);
+    this.#serving ??= await importSource("tests/kit/cloud/serve.mjs");
+    this.#servers[this.#spelling] ??= await this.#serving.serveCloud(this.cloud, this.#spelling);
+    const server = this.#servers[this.#spelling];
     // Each run of Terraform is so short that threads and collecting garbage only cost time.
-    const env = { ...this.#env, ...this.#server.env, GOGC: "off", GOMAXPROCS: "1", TF_CLI_ARGS: "-no-color" };
+    const env = { ...this.#env, ...server.env, GOGC: "off", GOMAXPROCS: "1", TF_CLI_ARGS: "-no-color" };
     return this.#logged("terraform", args, runTerraform(args, this.directory, env));
   };
 
   /** Start with an empty cloud, and a directory that is initialized for the modules of `graph`. */
   async reset(graph) {
+    this.#spelling = graph.spelling ?? "name";
     const files = { ...codeOf(graph), "landform.roots.hcl": 'root "." {}\n' };
     this.restore({ files, data: new Cloud().data });
     const { code, stderr } = await this.landform(["init"]);
@@ -88,12 +95,22 @@ export class World {
   }
 
   async close() {
-    await this.#server?.close();
+    for (const server of Object.values(this.#servers)) await server.close();
+  }
+
+  /** Providers that have the schema of the present spelling. */
+  #providers(sdk) {
+    const all = Object.fromEntries(Object.keys(spellings).map((name) => [name, cloudProviders(sdk, this.cloud, name)]));
+    return all.name.map(({ name, version }, index) => ({
+      name,
+      version,
+      open: () => all[this.#spelling][index].open(),
+    }));
   }
 
   async #logged(program, args, running) {
     const result = await running;
-    this.output += result.stdout;
+    this.output += result.stdout + result.stderr;
     this.log(`$ ${program} ${args.join(" ")}\n${args.includes("-json") ? "" : result.stdout}${result.stderr}`);
     return result;
   }

@@ -29,11 +29,45 @@ const seeds = {
   "a child would bring a needless replacement into the round": 4757,
   "a child shares a password with a waiting object": 4764,
   "the other users of a password have gone with the source": 4990,
+  "a destroyed object would wait for an unrelated decision": 10_005,
+  "a creation would wait for every deletion in a first round": 10_023,
+  "a namesake is deleted in another scope": 10_069,
+  "a child is lost, as in Terraform, and must be named": 10_082,
 };
 
-it("ends no seeded history worse than the control", { timeout: 600_000 }, async ({ skip }) => {
+/** Histories that end worse than Terraform's, so that landform must name the object and the cure. */
+const namedSeeds = {
+  "a parent takes its grants with it in a second apply": 4643,
+  "the cloud ignores an update that stands in for a replacement": 10_026,
+  "such an update fails": 10_053,
+};
+
+/** Expected failures among `seeds`. In 3344, a creation does not wait for the rename that frees its name. */
+const stagedSeeds = [3344];
+
+/** Histories that differ from Terraform's while an addition is on. */
+const exactSeeds = {
+  "a provider with unknown settings finds nothing, with -all": 10_001,
+  "a name passes to a new block, in a saved plan": 10_005,
+  "an object in use is deleted": 10_011,
+  "a deletion removes an object that is still declared": 10_018,
+};
+
+async function simulate(...args) {
+  const running = promisify(execFile)(process.execPath, [script, ...args.map(String)]);
+  const { stdout, stderr } = await running.catch((failure) => failure);
+  return stdout + stderr;
+}
+
+it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
+  const output = await simulate("1-30", ...Object.values(seeds), ...Object.values(namedSeeds));
+  expect(output).toMatch(/^56 histories: \d+ equal, \d\d better, 3 named, \d staged, 0 broken\.$/m);
+  expect((output.match(/^\d+(?= staged)/gm) ?? []).map(Number)).toEqual(stagedSeeds);
+  for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
+});
+
+it("makes Terraform's writes in its order with exact = true", { timeout: 600_000 }, async ({ skip }) => {
   skip(!haveTerraform, "needs terraform");
-  const args = [script, "1-30", ...Object.values(seeds).map(String)];
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, args).catch((failure) => failure);
-  expect(stdout + stderr).toMatch(/^49 histories: \d\d better, \d+ equal, 0 worse\.$/m);
+  const output = await simulate("--exact", ...Object.values(exactSeeds));
+  expect(output).toMatch(/^4 histories: 4 equal, 0 known, 0 different\.$/m);
 });

@@ -6,9 +6,13 @@ export const kinds = {
   grant: { overwrites: true, readsAsEmpty: true },
 };
 
+/** References find only the objects in this scope, or without one. */
+export const homeScope = "home";
+export const isAtHome = ({ scope }) => (scope ?? homeScope) === homeScope;
+
 /**
- * A cloud in memory, for the providers in `provider.mjs`. Names are unique, and calls find objects by name. An object that
- * another one uses cannot be deleted, and children are deleted with their parent.
+ * A cloud in memory, for the providers in `provider.mjs`. Names are unique within a scope, and calls find objects by name. An object that
+ * another one uses cannot be deleted, and children are deleted with their parent. Priorities are unique too, and an update ignores the size.
  *
  * An object's `serial` stands for the data in it: only a new object gets a new one. Serials do not depend on the order of calls.
  */
@@ -45,12 +49,13 @@ export class Cloud {
     return `${owner}#${this.data.counts[owner]}`;
   }
 
-  /** An object without a name gets one that no other object has had. */
-  create(kind, settings) {
+  /** An object without a name gets one that no other object has had, which `spell` may rewrite. */
+  create(kind, settings, spell = (name) => name) {
     const existing = this.#namesake(kind, settings);
     if (existing && !kinds[kind].overwrites) throw new Error(`The name ${settings.name} already exists.`);
+    this.#checkPriority(kind, settings, existing);
     const serial = existing?.serial ?? this.draw(settings.owner);
-    const name = settings.name ?? `generated-${serial}`;
+    const name = settings.name ?? spell(`generated-${serial}`);
     const id = kinds[kind].overwrites ? [settings.parent, name].filter(Boolean).join(":") : serial;
     return this.#store({ ...settings, kind, serial, id, name, address: `address/${id}`, edition: this.data.edition });
   }
@@ -72,8 +77,9 @@ export class Cloud {
     if (object === undefined && kinds[kind].readsAsEmpty)
       this.#store({ ...prior, kind, serial: this.draw(prior.owner) });
     else if (object === undefined) throw new Error(`${prior.name} does not exist.`);
-    const { name, note, label, uses, secret, secret_version } = settings;
+    const { name, note, label, uses, priority, secret, secret_version } = settings;
     if (name !== prior.name && this.#namesake(kind, settings)) throw new Error(`The name ${name} already exists.`);
+    this.#checkPriority(kind, settings, object);
     const rotation = secret_version === prior.secret_version ? {} : { secret, secret_version };
     const updated = this.#store({
       ...this.get(kind, prior),
@@ -82,6 +88,7 @@ export class Cloud {
       note,
       label,
       uses,
+      priority,
       ...rotation,
     });
     for (const child of this.#childrenOf(prior))
@@ -107,11 +114,17 @@ export class Cloud {
   }
 
   #lookUp(key) {
-    return this.objects.find(({ id, name, link }) => [id, name, link].includes(key));
+    return this.objects.filter(isAtHome).find(({ id, name, link }) => [id, name, link].includes(key));
   }
 
-  #namesake(kind, { name, parent }) {
-    const isInScope = (other) => other.kind === kind && (!kinds[kind].overwrites || other.parent === parent);
+  #checkPriority(kind, { priority }, self) {
+    if (priority && this.objects.some((other) => other !== self && other.kind === kind && other.priority === priority))
+      throw new Error(`The priority ${priority} is taken.`);
+  }
+
+  #namesake(kind, { name, parent, scope }) {
+    const isInScope = (other) =>
+      other.kind === kind && other.scope === scope && (!kinds[kind].overwrites || other.parent === parent);
     return this.objects.find((other) => other.name === name && isInScope(other));
   }
 
@@ -122,7 +135,8 @@ export class Cloud {
     return object;
   }
 
-  #childrenOf({ name, link }) {
+  #childrenOf({ name, link, scope }) {
+    if (!isAtHome({ scope })) return [];
     return this.objects.filter(({ parent }) => parent === name || parent === link);
   }
 

@@ -1,5 +1,6 @@
 // Writes a graph of `graph.mjs` as HCL.
 import { nodeOf, typeOf } from "./graph.mjs";
+import { numberExpression, spellings } from "./spellings.mjs";
 
 /** The text of each file, by its path. */
 export function codeOf(graph) {
@@ -28,6 +29,7 @@ const instanceOf = (node) => `${instancesOf(node)}${node.list || node.keysFrom ?
 class Writer {
   constructor(graph) {
     this.graph = graph;
+    this.spelling = spellings[graph.spelling ?? "name"];
     const modules = Object.keys(graph.modules);
     this.blocks = new Map(["", ...modules].map((module) => [module, new Set()]));
     this.inputs = new Map(modules.map((module) => [module, new Set()]));
@@ -41,7 +43,9 @@ class Writer {
     const { repetition, key, item } = this.repetitionOf(node);
     const values = Object.entries(node.values).map(([name, value]) => {
       const expression = this.expressionOf(value, node, name);
-      return name === "name" ? `name = "${interpolate(expression)}-${node.stem}${item}"` : `${name} = ${expression}`;
+      if (name !== "name") return `${name} = ${expression}`;
+      const text = `"${interpolate(expression)}-${node.stem}${item}"`;
+      return `${this.spelling.argument} = ${this.spelling.isNumber ? numberExpression(text) : text}`;
     });
     const lifecycle = [
       node.createsFirst && "create_before_destroy = true",
@@ -52,6 +56,7 @@ class Writer {
       repetition,
       `owner = "${node.id}${key}"`,
       ...values,
+      node.priorities && `priority = ${node.list ? `[${node.priorities}][count.index]` : node.priorities[0]}`,
       node.hasSecret && `secret = ${this.passwordIn(node.module)}\nsecret_version = ${this.graph.rotation}`,
       this.dependsOn(node.dependsOn, node.module),
       lifecycle.some(Boolean) && block("lifecycle", lifecycle),
@@ -110,9 +115,14 @@ class Writer {
     }
     const target = nodeOf(this.graph, value.node);
     const isLookup = value.kind === "lookup";
+    const nameArgument = this.spelling.argument;
+    const attribute = value.attribute === "name" ? nameArgument : value.attribute;
     if (isLookup)
-      this.add(target.module, block(`data "cloud_lookup" "${target.id}"`, [`name = ${instanceOf(target)}.name`]));
-    const expression = `${isLookup ? `data.cloud_lookup.${target.id}` : instanceOf(target)}.${value.attribute}`;
+      this.add(
+        target.module,
+        block(`data "cloud_lookup" "${target.id}"`, [`name = ${instanceOf(target)}.${nameArgument}`]),
+      );
+    const expression = `${isLookup ? `data.cloud_lookup.${target.id}` : instanceOf(target)}.${attribute}`;
     return this.pass(`${target.id}_${value.kind}_${value.attribute}`, expression, target.module, user.module);
   }
 

@@ -1,15 +1,30 @@
 import { kinds } from "./cloud.mjs";
+import { numberFor, spellings, withPlainName, withSpelledName } from "./spellings.mjs";
 
 /** The stored arguments of an object, without `owner`. */
-export const argumentNames = ["name", "zone", "region", "site", "parent", "attached_to", "uses", "note", "label"];
+export const argumentNames = [
+  "name",
+  "zone",
+  "region",
+  "site",
+  "parent",
+  "attached_to",
+  "uses",
+  "note",
+  "label",
+  "scope",
+  "priority",
+  "size",
+];
 
 /**
  * The providers `hashicorp/cloud` and `hashicorp/inner` for a `Cloud`. The second takes its settings from an object of the
  * first, as that of a database server does. `sdk` is the provider SDK of the build under test.
  */
-export function cloudProviders(sdk, cloud) {
+export function cloudProviders(sdk, cloud, spelling = "name") {
   const { attr, defineProvider, isUnknown } = sdk;
-  const objectsOf = (provider) => Object.keys(kinds).map((kind) => defineObject(sdk, cloud, provider, kind));
+  const objectsOf = (provider) =>
+    Object.keys(kinds).map((kind) => defineObject(sdk, cloud, provider, kind, spellings[spelling]));
   return [
     defineProvider({
       name: "cloud",
@@ -29,15 +44,18 @@ export function cloudProviders(sdk, cloud) {
   ];
 }
 
-function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind) {
+function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind, spelling) {
   const { isRenamedInPlace } = kinds[kind];
   const forcing = () => attr.string({ optional: true, onChange: "replace" });
   const stable = () => attr.string({ computed: true, useStateForUnknown: true });
   const naming = { optional: true, computed: true, useStateForUnknown: true };
+  const nameType = spelling.isNumber ? attr.number : attr.string;
+  const followingName = () => (isRenamedInPlace ? attr.string({ computed: true }) : stable());
   const schema = {
     /** The node and the key of the resource instance, by which a script recognizes the calls. */
     owner: attr.string({ required: true }),
-    name: attr.string(isRenamedInPlace ? naming : { ...naming, onChange: "replace" }),
+    [spelling.argument]: nameType(isRenamedInPlace ? naming : { ...naming, onChange: "replace" }),
+    scope: forcing(),
     zone: forcing(),
     region: forcing(),
     site: forcing(),
@@ -48,32 +66,43 @@ function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind
     uses: attr.string({ optional: true }),
     note: attr.string({ optional: true }),
     label: attr.string({ optional: true }),
+    priority: attr.number({ optional: true }),
+    /** An update reports the planned size, and only the next read shows that the cloud has ignored it. */
+    size: attr.string({ optional: true }),
     /** An update sends the secret only if its version changes. */
     secret: attr.string({ optional: true, writeOnly: true }),
     secret_version: attr.string({ optional: true }),
     id: stable(),
-    /** The link follows the name. */
-    link: isRenamedInPlace ? attr.string({ computed: true }) : stable(),
+    link: followingName(),
+    ...(spelling.hasArn && { arn: followingName() }),
     /** The plan of a creation knows the edition, and an existing object keeps its own. */
     edition: stable(),
     /** The last two are unknown in the plan of an update, which changes no address, and the digest with the note. */
     address: attr.string({ computed: true }),
     digest: attr.string({ computed: true }),
   };
-  const stateOf = (object) =>
-    object && { ...Object.fromEntries(Object.keys(schema).map((name) => [name, object[name]])), secret: null };
+  const stateOf = (object) => {
+    if (object === undefined) return undefined;
+    const spelled = withSpelledName({ ...object, kind, secret: null }, spelling);
+    return Object.fromEntries(Object.keys(schema).map((name) => [name, spelled[name]]));
+  };
+  const spell = (name) => (spelling.isNumber ? String(numberFor(name)) : name);
   const answer = (operation, { owner, id }, perform) =>
     cloud.answer({ operation, owner, id: isUnknown(id) ? undefined : id }, perform).then(stateOf);
   return defineResource({
     type: `${provider}_${kind}`,
     schema,
     plan: ({ prior, planned }) => (prior === null ? { ...planned, edition: cloud.data.edition } : planned),
-    create: ({ config }) => answer("create", { owner: config.owner }, () => cloud.create(kind, config)),
+    create: ({ config }) =>
+      answer("create", { owner: config.owner }, () => cloud.create(kind, withPlainName(config), spell)),
     read: ({ prior, client }) =>
-      answer("read", prior, () => (client?.findsNothing ? undefined : cloud.read(kind, prior))),
-    update: ({ prior, planned, config }) =>
-      answer("update", prior, () => cloud.update(kind, prior, { ...planned, secret: config.secret })),
-    delete: ({ prior }) => answer("delete", prior, () => cloud.delete(kind, prior)),
+      answer("read", prior, () => (client?.findsNothing ? undefined : cloud.read(kind, withPlainName(prior)))),
+    async update({ prior, planned, config }) {
+      const settings = withPlainName({ ...planned, secret: config.secret });
+      const updated = await answer("update", prior, () => cloud.update(kind, withPlainName(prior), settings));
+      return { ...updated, size: planned.size };
+    },
+    delete: ({ prior }) => answer("delete", prior, () => cloud.delete(kind, withPlainName(prior))),
   });
 }
 

@@ -4,9 +4,9 @@ import * as sdk from "@landform/provider-sdk";
 import { cloudProviders } from "./provider.mjs";
 
 /** Serve `cloud` from this process to every Terraform that has `env`. Do not start that with `spawnSync`, which blocks the server. */
-export async function serveCloud(cloud) {
+export async function serveCloud(cloud, spelling) {
   const serve = ({ name, open }) => serveForReattach(open(), `registry.terraform.io/hashicorp/${name}`);
-  const servers = await Promise.all(cloudProviders(sdk, cloud).map(serve));
+  const servers = await Promise.all(cloudProviders(sdk, cloud, spelling).map(serve));
   const addresses = Object.assign({}, ...servers.map(({ reattach }) => JSON.parse(reattach)));
   return {
     env: { TF_REATTACH_PROVIDERS: JSON.stringify(addresses) },

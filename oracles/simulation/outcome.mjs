@@ -1,0 +1,58 @@
+// Records what the applies of one commit do to the cloud. An outcome has
+//   code, error, output   the last exit code and its first error, and all that was printed
+//   calls                 the writes. Each has the calls that were `waiting` when its turn came
+//   before, objects       the cloud's objects at the start and at the end
+//   stored                the state's resource instances
+//   excess                what the apply did beyond its plan, as sentences
+//   applies, struck       an outcome for each apply, and the call that has met the commit's trouble
+import { withPlainName } from "../../tests/kit/cloud/spellings.mjs";
+import { nameOfCall } from "./owners.mjs";
+import { isWrite } from "./plan-limits.mjs";
+
+/**
+ * Run `apply`, and once more if the `trouble` has struck. `strikes` gets each write and the number of those before it.
+ * After a kill every call fails, and `recover` may then undo what the program has stored since.
+ */
+export async function recordOutcome(world, { apply, queue, trouble, strikes, recover }) {
+  const applies = [];
+  let writes = 0;
+  let struck;
+  world.cloud.intercept = async (call) => {
+    if (!isWrite(call)) return;
+    call.waiting = await queue(call);
+    if (trouble === undefined || applies.length > 0) return;
+    if (struck && trouble.kind === "kill") throw new Error("The run was killed.");
+    if (struck || !strikes(call, writes++)) return;
+    struck = call;
+    throw new Error("The service is unavailable.");
+  };
+  applies.push(await recordApply(world, apply));
+  if (struck) {
+    recover?.();
+    applies.push(await recordApply(world, apply));
+  }
+  const [calls, excess, outputs] = ["calls", "excess", "output"].map((name) => applies.flatMap((each) => each[name]));
+  return { ...applies.at(-1), before: applies[0].before, output: outputs.join(""), calls, excess, applies, struck };
+}
+
+async function recordApply(world, apply) {
+  const { cloud } = world;
+  const before = cloud.objects;
+  cloud.calls = [];
+  world.output = "";
+  const result = await apply();
+  const calls = cloud.calls.filter(isWrite);
+  world.log(`# Writes: ${calls.map((call) => `${nameOfCall(call)}${call.error ? " (fails)" : ""}`).join(", ")}`);
+  const stored = world.state.resources
+    .filter(({ mode }) => mode === "managed")
+    .flatMap(({ instances }) => instances.map(({ attributes }) => withPlainName(attributes)));
+  const { code, excess = [] } = result;
+  return { code, error: errorOf(result), output: world.output, excess, calls, stored, before, objects: cloud.objects };
+}
+
+function errorOf({ code, stdout, stderr }) {
+  if (code === 0) return undefined;
+  const text = `${stderr}${stdout}`.replace(/[\s│╷╵]+/g, " ");
+  const first = text.split("Error: ")[1] ?? `exit code ${code}`;
+  return /The cloud says: .*?\./.exec(first)?.[0] ?? first.slice(0, 160);
+}
