@@ -1,5 +1,8 @@
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import path from "node:path";
+import { text as readText } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import { haveFakeGcs, startGcs } from "../../kit/servers/gcs.mjs";
 import { haveMoto, startMoto } from "../../kit/servers/moto.mjs";
@@ -67,13 +70,13 @@ it.skipIf(!haveMoto || !program)("sets up S3 as Terragrunt does (needs moto_serv
   );
 });
 
-it.skipIf(!haveMoto)("with a pin of 1.2, admits the account's root only on request (needs moto_server)", async () => {
+it.skipIf(!haveMoto)("with a pin of 1.2, sets up S3 as that release does (needs moto_server)", async () => {
   const moto = await startMoto();
   onTestFinished(() => moto.close());
   const s3 = (bucket, more) => unit(bucket, "s3", { bucket, key: "a", region: "eu-west-1", ...more });
   const box = sandbox({
     ".terragrunt-version": "1.2.0",
-    ...s3("plain", { force_path_style: true }),
+    ...s3("plain", { force_path_style: true, accesslogging_bucket_name: "logs" }),
     ...s3("asked", { force_path_style: true, enable_bucket_root_access: true }),
   });
   const env = {
@@ -86,7 +89,70 @@ it.skipIf(!haveMoto)("with a pin of 1.2, admits the account's root only on reque
   const statements = async (bucket) => JSON.parse(await moto.ask(`/${bucket}?policy`)).Statement.map(({ Sid }) => Sid);
   expect(await statements("plain")).toEqual(["EnforcedTLS"]);
   expect((await statements("asked")).sort()).toEqual(["EnforcedTLS", "RootAccess"]);
+  expect((await statements("logs")).sort()).toEqual(["AccessLogDelivery", "EnforcedTLS"]);
+  expect(await moto.ask("/logs?ownershipControls")).toContain("BucketOwnerEnforced");
 });
+
+/** Run a command against a stand-in for S3, which answers requests for a bucket's settings with `settingsStatus`. */
+async function runOnStore(args, config, { exists = false, settingsStatus = 200 } = {}) {
+  const writes = [];
+  const server = createServer(async (request, response) => {
+    const { method, url, headers } = request;
+    const body = await readText(request);
+    if (method === "PUT") writes.push({ url, headers, body });
+    if (method === "HEAD") response.statusCode = exists || writes.length > 0 ? 200 : 404;
+    else if (url.includes("versioning")) response.statusCode = settingsStatus;
+    response.end();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const skipped =
+    "credentials_validation requesting_account_id bucket_enforced_tls bucket_public_access_blocking bucket_ssencryption";
+  const skips = Object.fromEntries(skipped.split(" ").map((name) => [`skip_${name}`, true]));
+  const box = sandbox({
+    ".terragrunt-version": "1.2.0",
+    ...unit(".", "s3", { key: "key", region: "eu-west-1", use_path_style: true, ...skips, ...config }),
+  });
+  const env = {
+    AWS_ENDPOINT_URL: `http://127.0.0.1:${server.address().port}`,
+    AWS_ACCESS_KEY_ID: "a",
+    AWS_SECRET_ACCESS_KEY: "b",
+    AWS_EC2_METADATA_DISABLED: "true",
+  };
+  return { ...(await box.run(args, { env })), writes };
+}
+
+it("creates a bucket in the account's regional namespace, without what the settings skip", async () => {
+  const { writes } = await runOnStore(["backend", "bootstrap"], {
+    bucket: "state-111122223333-eu-west-1-an",
+    s3_bucket_tags: { team: "blue" },
+    skip_bucket_tagging: true,
+    skip_bucket_versioning: true,
+    skip_location_constraint: true,
+    skip_object_ownership: true,
+  });
+  expect(writes).toMatchObject([{ headers: { "x-amz-bucket-namespace": "account-regional" }, body: "" }]);
+  expect(writes[0].headers).not.toHaveProperty("x-amz-object-ownership");
+});
+
+it("refuses a bucket whose name has another region", async () => {
+  const result = await runOnStore(["backend", "bootstrap"], { bucket: "state-111122223333-us-east-1-an" });
+  expect(result).toMatchObject({ code: 1, writes: [], stderr: expect.stringContaining("eu-west-1") });
+});
+
+it.each([
+  [200, [{ url: expect.stringContaining("versioning") }]],
+  [403, []],
+])(
+  "--backend-bootstrap completes an existing bucket if it can read its settings: %i",
+  async (settingsStatus, writes) => {
+    const args = ["init", "--backend-bootstrap", "-backend=false"];
+    expect(await runOnStore(args, { bucket: "state" }, { exists: true, settingsStatus })).toMatchObject({
+      code: 0,
+      writes,
+    });
+  },
+);
 
 it.skipIf(!haveFakeGcs)("creates a GCS bucket with TG_BACKEND_BOOTSTRAP (needs fake-gcs-server)", async () => {
   const gcs = await startGcs();

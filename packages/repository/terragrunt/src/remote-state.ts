@@ -8,7 +8,7 @@ import type { GeneratedFile, UnitBackend } from "./unit.js";
 
 /** The arguments with which Terragrunt creates a backend's bucket and table. The backend never sees them. */
 const bootstrapArguments: Readonly<Record<string, RegExp>> = {
-  s3: /^(?:skip_bucket_\w+|(?:skip_)?accesslogging_\w+|bucket_sse_\w+|s3_bucket_tags|dynamodb_table_tags|disable_bucket_update|enable_bucket_root_access|enable_lock_table_ssencryption|disable_aws_client_checksums)$/,
+  s3: /^(?:skip_bucket_\w+|skip_object_ownership|skip_location_constraint|(?:skip_)?accesslogging_\w+|bucket_sse_\w+|s3_bucket_tags|dynamodb_table_tags|disable_bucket_update|enable_bucket_root_access|enable_lock_table_ssencryption|disable_aws_client_checksums)$/,
   gcs: /^(?:project|location|gcs_bucket_labels|skip_bucket_versioning|skip_bucket_creation|enable_bucket_policy_only)$/,
   azurerm:
     /^(?:location|tags|account_(?:tier|kind|replication_type)|access_tier|skip_(?:resource_group|storage_account|container)_creation|skip_versioning|enable_soft_delete|soft_delete_retention_days|allow_blob_public_access|minimum_tls_version|msi_resource_id|assign_blob_data_role|principal_id)$/,

@@ -89,6 +89,10 @@ export interface BootstrapRequest {
   readonly options: Value;
   /** Also give storage that exists the settings that it lacks. */
   readonly updates: boolean;
+  /** Like `updates`, but an S3 bucket whose settings cannot be read is left as it is. */
+  readonly updatesIfReadable?: boolean;
+  /** New S3 buckets have no ACLs, and a policy admits the delivery of access logs. */
+  readonly disablesAcls?: boolean;
 }
 
 /** A line for each change that has been made. */

@@ -2,14 +2,14 @@ import { S3 } from "@aws-sdk/client-s3";
 import type { Value } from "@landform/cty";
 import { isAwsProblem, openAwsSession } from "@landform/http";
 import { type BackendContext, type Bootstrapped, type BootstrapRequest, bootstrapFailure } from "../backend.js";
-import { BucketSetup, SetupFailure } from "./bucket-setup.js";
+import { BucketSetup, type NewBucket, ReadFailure, SetupFailure } from "./bucket-setup.js";
 import { createLockTable } from "./create-lock-table.js";
 import { awsArguments, s3Settings } from "./s3-settings.js";
 
 /** Create the bucket, the bucket for its access logs and the lock table, with the settings that Terragrunt gives them. */
 export async function bootstrapS3(
   config: Value,
-  { options, updates }: BootstrapRequest,
+  { options, updates, updatesIfReadable, disablesAcls }: BootstrapRequest,
   context: BackendContext,
 ): Promise<Bootstrapped> {
   const { aws, bucket: name, locks, usesPathStyle, validatesCredentials } = s3Settings(config, context);
@@ -20,9 +20,17 @@ export async function bootstrapS3(
   const changes: string[] = [];
   const bucket = new BucketSetup(name, client, session, changes);
   const wants = (setting: string): boolean => !given.flag(`skip_${setting}`);
+  const ownership = disablesAcls ? "BucketOwnerEnforced" : "ObjectWriter";
+  const newBucket = (tagsOption: string): NewBucket => ({
+    tags: wants("bucket_tagging") ? given.textMap(tagsOption) : new Map(),
+    ownership: wants("object_ownership") ? ownership : undefined,
+    sendsLocation: wants("location_constraint"),
+  });
+  let isUpdateOptional = false;
   try {
-    const isNew = await bucket.create(given.textMap("s3_bucket_tags"));
-    if (isNew || (updates && !given.flag("disable_bucket_update"))) {
+    const isNew = await bucket.create(newBucket("s3_bucket_tags"));
+    isUpdateOptional = !isNew && !updates;
+    if (isNew || ((updates || updatesIfReadable) && !given.flag("disable_bucket_update"))) {
       if (wants("bucket_root_access")) await bucket.allowRootAccess();
       if (wants("bucket_enforced_tls")) await bucket.enforceTls();
       if (wants("bucket_public_access_blocking")) await bucket.blockPublicAccess();
@@ -34,11 +42,13 @@ export async function bootstrapS3(
       const logsName = given.text("accesslogging_bucket_name");
       if (logsName !== "" && wants("bucket_accesslogging") && (await bucket.logsBucket()) !== logsName) {
         const logs = new BucketSetup(logsName, client, session, changes);
-        const areLogsNew = await logs.create(given.textMap("accesslogging_bucket_tags"));
+        const areLogsNew = await logs.create(newBucket("accesslogging_bucket_tags"));
+        const keepsPolicy = disablesAcls && !areLogsNew;
         if (wants("accesslogging_bucket_public_access_blocking")) await logs.blockPublicAccess();
-        if (wants("accesslogging_bucket_acl")) await logs.allowLogDelivery();
+        if (!disablesAcls && wants("accesslogging_bucket_acl")) await logs.allowLogDeliveryByAcl();
         if (wants("accesslogging_bucket_ssencryption")) await logs.encrypt("AES256", "", areLogsNew);
-        if (wants("accesslogging_bucket_enforced_tls")) await logs.enforceTls();
+        if (!keepsPolicy && wants("accesslogging_bucket_enforced_tls")) await logs.enforceTls();
+        if (disablesAcls && !keepsPolicy && wants("accesslogging_bucket_policy")) await logs.allowLogDeliveryByPolicy();
         if (wants("bucket_versioning")) await logs.enableVersioning();
         const dateSource = given.text("accesslogging_target_object_partition_date_source");
         await bucket.logTo(logsName, given.text("accesslogging_target_prefix"), dateSource);
@@ -46,7 +56,7 @@ export async function bootstrapS3(
     }
   } catch (error) {
     if (!(error instanceof SetupFailure)) throw error;
-    return bootstrapFailure(error.message, changes);
+    if (!(isUpdateOptional && error instanceof ReadFailure)) return bootstrapFailure(error.message, changes);
   }
   if (locks.table === "") return { value: changes, diagnostics: [] };
   const table = {

@@ -1,5 +1,6 @@
 import {
-  type BucketLocationConstraint,
+  CreateBucketCommand,
+  type ObjectOwnership,
   PartitionDateSource,
   type S3,
   ServerSideEncryption,
@@ -10,6 +11,19 @@ import { memberAt, parseDocument } from "../json-document.js";
 
 /** A step has failed, and the message says why. */
 export class SetupFailure extends Error {}
+
+/** A step could not read the setting that it is about. */
+export class ReadFailure extends SetupFailure {}
+
+/** Some S3-compatible stores reject each of these. */
+export interface NewBucket {
+  readonly tags: ReadonlyMap<string, string>;
+  readonly ownership: ObjectOwnership | undefined;
+  readonly sendsLocation: boolean;
+}
+
+/** The end of a name in an account's regional namespace: `-ACCOUNT-REGION-an`. */
+const regionalSuffix = /-\d{12}-([a-z]+(?:-[a-z]+)+-\d+)-an$/;
 
 /** Creates a bucket and gives it settings. Each step does nothing if the bucket has its setting, and rejects with a `SetupFailure`. */
 export class BucketSetup {
@@ -27,18 +41,22 @@ export class BucketSetup {
   }
 
   /** Resolves to false if the bucket already exists. */
-  async create(tags: ReadonlyMap<string, string>): Promise<boolean> {
+  async create({ tags, ownership, sendsLocation }: NewBucket): Promise<boolean> {
     const client = this.#client;
     if (await this.#read("HeadBucket", client.headBucket(this.#bucket))) return false;
     const region = await client.config.region();
-    // The SDK's list of regions lacks new ones, and those of other servers.
-    const location = { LocationConstraint: region as BucketLocationConstraint };
-    const creation = client.createBucket({
+    const [, namedRegion] = regionalSuffix.exec(this.#bucket.Bucket) ?? [];
+    if (namedRegion !== undefined && namedRegion !== region)
+      throw new SetupFailure(
+        `The bucket ${this.#bucket.Bucket} cannot be created in ${region}. Correct its name or the region.`,
+      );
+    const creation = new CreateBucketCommand({
       ...this.#bucket,
-      ObjectOwnership: "ObjectWriter",
-      ...(region !== "us-east-1" && { CreateBucketConfiguration: location }),
+      ...(namedRegion !== undefined && { BucketNamespace: "account-regional" }),
+      ...(ownership && { ObjectOwnership: ownership }),
     });
-    await this.#change("Created the bucket", "CreateBucket", creation);
+    if (!sendsLocation) omitLocation(creation);
+    await this.#change("Created the bucket", "CreateBucket", client.send(creation));
     await this.#read("HeadBucket", waitUntilBucketExists({ client, minDelay: 1, maxWaitTime: 130 }, this.#bucket));
     const Tagging = { TagSet: [...tags].map(([Key, Value]) => ({ Key, Value })) };
     if (tags.size > 0)
@@ -96,7 +114,17 @@ export class BucketSetup {
     await this.#change("Enabled encryption for", "PutBucketEncryption", this.#client.putBucketEncryption(input));
   }
 
-  async allowLogDelivery(): Promise<void> {
+  async allowLogDeliveryByPolicy(): Promise<void> {
+    await this.#addStatement("AccessLogDelivery", "Allowed log delivery to", (partition, account) => ({
+      Effect: "Allow",
+      Principal: { Service: "logging.s3.amazonaws.com" },
+      Action: "s3:PutObject",
+      Resource: `arn:${partition}:s3:::${this.#bucket.Bucket}/*`,
+      Condition: { StringEquals: { "aws:SourceAccount": account } },
+    }));
+  }
+
+  async allowLogDeliveryByAcl(): Promise<void> {
     const group = "uri=http://acs.amazonaws.com/groups/s3/LogDelivery";
     const request = this.#client.putBucketAcl({ ...this.#bucket, GrantWrite: group, GrantReadACP: group });
     await this.#change("Allowed log delivery to", "PutBucketAcl", request);
@@ -141,7 +169,7 @@ export class BucketSetup {
     const result = await callAws(`S3: ${operation}`, request);
     if (!isAwsProblem(result)) return result;
     if (result.status === 404) return undefined;
-    throw new SetupFailure(`The bucket ${this.#bucket.Bucket}: ${result.message}`);
+    throw new ReadFailure(`The bucket ${this.#bucket.Bucket}: ${result.message}`);
   }
 
   async #change(change: string, operation: string, request: Promise<unknown>): Promise<void> {
@@ -151,6 +179,14 @@ export class BucketSetup {
     else if (result.code !== "BucketAlreadyOwnedByYou")
       throw new SetupFailure(`The bucket ${this.#bucket.Bucket}: ${result.message}`);
   }
+}
+
+/** The SDK adds the client's region to the request by itself. */
+function omitLocation(creation: CreateBucketCommand): void {
+  creation.middlewareStack.add(
+    (next) => (args) => next({ ...args, input: { ...args.input, CreateBucketConfiguration: undefined } }),
+    { step: "serialize", priority: "high" },
+  );
 }
 
 function oneOf<T extends string>(choices: Readonly<Record<string, T>>, given: string, name: string): T {

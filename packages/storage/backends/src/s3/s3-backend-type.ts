@@ -133,6 +133,7 @@ const bootstrapOptions = {
   s3_bucket_tags: tags,
   skip_accesslogging_bucket_acl: flag,
   skip_accesslogging_bucket_enforced_tls: flag,
+  skip_accesslogging_bucket_policy: flag,
   skip_accesslogging_bucket_public_access_blocking: flag,
   skip_accesslogging_bucket_ssencryption: flag,
   skip_bucket_accesslogging: flag,
@@ -140,5 +141,8 @@ const bootstrapOptions = {
   skip_bucket_public_access_blocking: flag,
   skip_bucket_root_access: flag,
   skip_bucket_ssencryption: flag,
+  skip_bucket_tagging: flag,
   skip_bucket_versioning: flag,
+  skip_location_constraint: flag,
+  skip_object_ownership: flag,
 };
