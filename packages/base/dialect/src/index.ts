@@ -14,7 +14,7 @@ export {
   unknownDialectText,
 } from "./dialects.js";
 export type { FeatureReleases } from "./feature-releases.js";
-export { type LanguageFeature, languageHas, languageNote } from "./language-features.js";
+export { dialectOfLanguage, type LanguageFeature, languageHas, languageNote } from "./language-features.js";
 export {
   compareReleases,
   describeSeries,

@@ -62,7 +62,8 @@ export function languageNote(language: Language, feature: LanguageFeature): stri
 
 const resolved = new Map<Language, Dialect>();
 
-function dialectOfLanguage(language: Language): Dialect {
+/** The release that `language` names. */
+export function dialectOfLanguage(language: Language): Dialect {
   let dialect = resolved.get(language);
   if (dialect === undefined) {
     const tool = toolOf(language);

@@ -27,8 +27,11 @@ export function reportMissingFunction(
   const { name } = expression;
   const explained = tables.map((table) => table.explainMissing?.(name)).find((words) => words !== undefined);
   const names = tables.flatMap((table) => [...table.names()]);
-  const words = explained ?? { summary: "Call to unknown function", detail: whyMissing(name, names) };
-  report({ ...words, extra: { kind: "undeclared" } }, expression.nameRange);
+  const { summary, detail } = explained ?? { summary: "Call to unknown function", detail: whyMissing(name, names) };
+  report(
+    { summary, detail, extra: { kind: explained?.isRefusal ? "refusedCall" : "undeclared" } },
+    expression.nameRange,
+  );
 }
 
 function whyMissing(name: string, names: readonly string[]): string {

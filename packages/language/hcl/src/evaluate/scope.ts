@@ -60,4 +60,6 @@ export interface FunctionTable {
 export interface MissingFunction {
   readonly summary: string;
   readonly detail: string;
+  /** The release that the code is written for may have the function, so `try` and `can` must not hide the error. */
+  readonly isRefusal?: boolean;
 }

@@ -1,9 +1,15 @@
 import { quoted } from "@landform/diagnostics";
-import { toolOf } from "@landform/dialect";
+import { dialectOfLanguage, isLaterThanKnown, toolOf } from "@landform/dialect";
 import type { Dialect, MissingFunction } from "@landform/hcl";
 
-/** Why there is no function `name`, which has a namespace; `undefined` for names without one. */
+/** Why there is no function `name`. Undefined if the usual message will do. */
 export function explainMissingFunction(name: string, dialect: Dialect): MissingFunction | undefined {
+  const release = dialectOfLanguage(dialect);
+  const isBuiltInName = !name.replace(/^core::/, "").includes("::");
+  if (isBuiltInName && isLaterThanKnown(release)) {
+    const detail = `landform has no function named ${quoted(name)}, but ${release.productName} ${release.version} may. Check the spelling, or upgrade landform.`;
+    return { summary: "Call to unknown function", detail, isRefusal: true };
+  }
   if (!name.includes("::")) return undefined;
   return toolOf(dialect) !== "tofu" ? explainForTerraform(name) : explainForTofu(name);
 }
