@@ -71,6 +71,58 @@ describe("what hooks and dependencies change", { tags: ["long"] }, () => {
   });
 });
 
+describe("files that a dependency writes", () => {
+  const after = 'dependencies { paths = ["../a"] }\n';
+  const writing = (command, script) => unit("a", hook("after", command, `cd \${get_terragrunt_dir()}/..; ${script}`));
+  const shared = "${get_terragrunt_dir()}/../shared";
+  const reading = (call) => `variable "v" { default = "" }\noutput "v" { value = trimspace(${call}) }`;
+
+  it("reach its dependents in the same apply, as in Terragrunt", async () => {
+    const script = `echo 'inputs = { v = "new" }' > shared/v.hcl
+      echo 'v = "new"' | tee shared/v.tfvars shared/late.tfvars auto/v.auto.tfvars
+      echo new | tee shared/text copied/text; touch shared/built/new`;
+    const { a, ...outputs } = await applied({
+      ...writing("apply", script),
+      "shared/v.hcl": 'inputs = { v = "old" }',
+      "shared/v.tfvars": 'v = "old"',
+      "shared/text": "old",
+      "shared/built/other": "",
+      "shared/module/main.tf": reading('file("../text")'),
+      "copied/text": "old",
+      ...unit("read", `${after}inputs = read_terragrunt_config("../shared/v.hcl").inputs`),
+      ...unit("included", `${after}include { path = "../shared/v.hcl" }`),
+      ...unit("required", after + extra(`required_var_files = ["${shared}/v.tfvars"]`)),
+      ...unit("optional", after + extra(`optional_var_files = ["${shared}/late.tfvars"]`)),
+      ...unit("auto", after),
+      ...unit("copied", after, reading('file("text")')),
+      ...unit("outside", `${after}inputs = { v = "${shared}/text" }`, reading("file(var.v)")),
+      ...unit("listed", `${after}inputs = { v = "${shared}/built" }`, reading('join("", fileset(var.v, "n*"))')),
+      "source/terragrunt.hcl": `${after}terraform { source = "../shared//module" }`,
+    });
+    const names = ["read", "included", "required", "optional", "auto", "copied", "outside", "listed", "source"];
+    expect(outputs).toEqual(Object.fromEntries(names.map((name) => [name, { v: "new" }])));
+  });
+
+  it("cause no further round if their content stays the same", async () => {
+    const box = sandbox({
+      ...writing("apply", "printf same > b/text"),
+      "b/text": "same",
+      ...unit("b", after, reading('file("text")')),
+    });
+    const { code, stdout, stderr } = await box.run(["apply", "-all", "-auto-approve"]);
+    expect([code, stdout + stderr]).toEqual([0, expect.not.stringContaining("planned again")]);
+  });
+
+  it("reach a plan after the hooks of the dependency's plan", async () => {
+    const box = sandbox({
+      ...writing("plan", "printf new > text"),
+      text: "old",
+      ...unit("b", `${after}inputs = { v = run_cmd("cat", "../text") }`),
+    });
+    expect((await box.run(["plan", "-all", "-no-color"])).stdout).toContain('v = "new"');
+  });
+});
+
 describe("mocks that are merged with real outputs", () => {
   const tree = (value, commands = "[]") => ({
     ...unit("a", "", 'output "map" { value = { real = 1 } }'),

@@ -3,6 +3,7 @@ import type { CliConfig } from "@landform/installer";
 import type { SelectedEnvironment } from "@landform/multi-root";
 import type { ChooseDialectOptions, DialectChoice, Project, ProjectOptions, VariableOption } from "@landform/project";
 import type { OpenRound, WatchedProject } from "@landform/project/watch";
+import type { UnitCommand } from "./arguments/command-for-units.js";
 import type { Usage } from "./arguments/help.js";
 import type { EnvironmentVariables } from "./arguments/variable-options.js";
 import type { ViewContext } from "./views/view-context.js";
@@ -55,6 +56,8 @@ export interface CommandContext extends ViewContext {
   readonly unitDirectory?: string;
   /** The words after the command's first word, as they were typed: with `-no-color`, and without `TF_CLI_ARGS`. */
   readonly typedArguments?: readonly string[];
+  /** The command that units see, if a command line of Terragrunt has been translated into another command. */
+  readonly unitCommand?: UnitCommand;
 }
 
 type MultiRootChecks = Pick<

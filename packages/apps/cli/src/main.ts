@@ -56,7 +56,7 @@ export async function main(
 
 async function run(
   executable: string,
-  { argv, env: givenEnv, error: untranslated, nothingToRun }: Translation,
+  { argv, env: givenEnv, error: untranslated, nothingToRun, unitCommand }: Translation,
   { providers = [], openTerminal = processTerminal }: MainOptions,
 ): Promise<number> {
   const program = path.basename(executable);
@@ -129,6 +129,7 @@ async function run(
     spacedDiagnostics: false,
     ...(cliConfig && { cliConfig }),
     ...(environment && { environment }),
+    ...(unitCommand && { unitCommand }),
   };
   if (failure !== undefined && typing === undefined) {
     (await import("./views/report.js")).report(context, failure.diagnostics, { sources: failure.sources });

@@ -91,7 +91,7 @@ export class RunReport {
     const failure = this.#failures.get(root);
     if (failure !== undefined) return { Result: "failed", Reason: "run error", Cause: failure };
     if (stage === "excluded") return { Result: "excluded", Reason: "exclude block" };
-    const isApplying = this.#command === "apply" || this.#command === "destroy";
+    const isApplying = ["apply", "destroy", "refresh"].includes(this.#command);
     if (stage === "done" || (stage === "planned" && !isApplying)) {
       const rule = this.#errorRules.get(root);
       if (rule === undefined) return { Result: "succeeded" };

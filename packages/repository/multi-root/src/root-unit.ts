@@ -134,6 +134,8 @@ export interface UnitPlanStep {
   readonly planned: (name: string) => Outputs | undefined;
   /** Whether one of the unit's dependencies has planned changes. */
   readonly followsChanges: boolean;
+  /** A dependency has hooks for `plan`, which may have written files. */
+  readonly followsPlanHooks: boolean;
 }
 
 export interface UnitPlan {

@@ -28,7 +28,7 @@ export function checkRelease(
   return pinned !== undefined && isLaterThanSupported(pinned) ? pinned.join(".") : undefined;
 }
 
-function isLaterThanSupported([major, minor]: readonly [number, number]): boolean {
+export function isLaterThanSupported([major, minor]: readonly [number, number]): boolean {
   return major === knownMajor ? minor > knownMinor : major > knownMajor;
 }
 

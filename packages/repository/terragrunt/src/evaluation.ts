@@ -81,5 +81,5 @@ export interface Evaluation extends ReaderOptions {
   ) => Value;
 }
 
-/** The result of a program or a request, or the reason why it failed. */
-export type Answer = string | { readonly problem: string };
+/** The result of a program or a request, or the reason why it failed. `unitFile` is the unit in which it did. */
+export type Answer = string | { readonly problem: string; readonly unitFile?: string };

@@ -92,7 +92,7 @@ const definitions: Readonly<Record<string, Definition>> = {
 };
 
 export function ownFunctionNames(): readonly string[] {
-  return ["read_terragrunt_config", "deep_merge", ...Object.keys(definitions)];
+  return ["read_terragrunt_config", "deep_merge", "base64gzip_compat", ...Object.keys(definitions)];
 }
 
 /** The functions of expressions in `file`: Terragrunt's own, and those of the language. */
@@ -107,6 +107,7 @@ export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable
     return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
   };
   return {
+    ...builtIns,
     get: (name) => notingUnknownPaths(name, { get: find }, scope.evaluation),
     names: () => [...ownFunctionNames(), ...builtIns.names()],
   };

@@ -19,7 +19,7 @@ const decoders: ReadonlySet<string> = new Set(["jsondecode", "yamldecode"]);
 /** Wrap the functions of `table`, so that each sensitive string that they return is added to `secrets`. */
 export function functionsRecordingSecrets(table: FunctionTable, secrets: Set<Value>): FunctionTable {
   return {
-    names: () => table.names(),
+    ...table,
     get(name) {
       const found = table.get(name);
       if (found === undefined) return undefined;

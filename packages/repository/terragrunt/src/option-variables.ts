@@ -44,7 +44,7 @@ const harmless = [
   USE_PARTIAL_PARSE_CONFIG_CACHE VERSION_MANAGER_FILE_NAME (?:NO_)?DEPENDENCY_FETCH_OUTPUT_FROM_STATE`,
   // What landform does in any case, and the details of features that it refuses.
   String.raw`QUEUE_(?:EXCLUDE_EXTERNAL|STRICT_INCLUDE) DISABLE_(?:COMMAND_VALIDATION|DEPENDENT_MODULES) NO_ENGINE ENGINE_\w+
-  NO_DISCOVERY_AUTH_PROVIDER_CMD`,
+  NO_DISCOVERY_AUTH_PROVIDER_CMD CHECK_DEPENDENCIES`,
   // The options of commands that run no unit, such as `find`, `hcl fmt` and `scaffold`.
   `CHECK DAG DEPENDENCIES DIFF EXCLUDE EXTERNAL FILE FORCE FORMAT (?:NO_|LIST_NO_)?HIDDEN IGNORE_FILE INCLUDE INPUTS
   IN_DOWNLOAD_DIR JSON LONG NO_INCLUDE_ROOT NO_SHELL OUTPUT_FOLDER QUEUE_CONSTRUCT_AS RAW READING ROOT_FILE_NAME
@@ -53,12 +53,12 @@ const harmless = [
   String.raw`CTX_\w+ (?:DEFAULT_)?VERSION AUTO_INSTALL INSTALL_MODE LIST_(?:MODE|URL) REMOTE`,
 ];
 
-/** The experiments that may be named. All are stable in Terragrunt 1.2, except `deep-merge`, which only adds a function. */
+/** The experiments that may be named. All are stable in Terragrunt 1.2, or only add a function. */
 const acceptedExperiments =
   `auto-provider-cache-dir azure-backend block-iteration bounded-discovery cas catalog-format catalog-redesign cli-redesign
   dag-queue-display deep-merge dependency-fetch-output-from-state filter-flag mark-many-as-read mutable-generate oci
   opt-out-auth optional-dependency-outputs optional-hooks profiling report runner-pool stack-dependencies stacks
-  version-attribute`.split(/\s+/);
+  version-attribute base64gzip-compat`.split(/\s+/);
 
 /** The former names of options that we honour under their present ones. */
 const renamed: Readonly<Record<string, string>> = {

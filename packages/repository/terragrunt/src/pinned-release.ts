@@ -4,6 +4,8 @@ import { limits } from "@landform/diagnostics";
 import { managedTools, toolListFiles } from "@landform/dialect";
 import { ancestorsOf, decodeText, readBounded } from "@landform/system";
 
+export type Series = readonly [major: number, minor: number];
+
 const versionFiles = [".terragrunt-version", ...toolListFiles];
 
 /**
@@ -24,8 +26,10 @@ export function pinsReleaseBefore(
 }
 
 /** The major and minor version of the Terragrunt release that the nearest version file pins. */
-export function pinnedSeries(directory: string): readonly [number, number] | undefined {
-  return majorMinorOf(findPin(directory)?.version ?? "");
+export function pinnedSeries(directory: string, noteRead?: (file: string) => void): Series | undefined {
+  const pin = findPin(directory);
+  if (pin !== undefined) noteRead?.(pin.file);
+  return majorMinorOf(pin?.version ?? "");
 }
 
 /** Whether the nearest version file pins a Terragrunt with the compressor of Go 1.27. Undefined if it names no release. */
@@ -35,10 +39,13 @@ export function pinsNewerGzip(directory: string, noteRead: (file: string) => voi
   if (pin === undefined || series === undefined) return undefined;
   noteRead(pin.file);
   // 1.1.5 went back to the older bytes.
-  return isNewerGzipSeries(series) || /^v?1\.1\.4$/.test(pin.version);
+  return hasTofuFunctions(series) || /^v?1\.1\.4$/.test(pin.version);
 }
 
-export function isNewerGzipSeries([major, minor]: readonly [number, number]): boolean {
+/** Since 1.2, Terragrunt has the functions of OpenTofu 1.13. */
+export function hasTofuFunctions(series: Series | undefined): boolean {
+  if (series === undefined) return false;
+  const [major, minor] = series;
   return major === 1 ? minor >= 2 : major > 1;
 }
 

@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 import path from "node:path";
 import { stringValue, type Value, withMarks } from "@landform/cty";
 import { findProgram, runProgram } from "@landform/system";
@@ -7,7 +8,10 @@ import { unitError } from "./section.js";
 
 const options = ["--terragrunt-quiet", "--terragrunt-global-cache", "--terragrunt-no-cache"];
 
-/** `run_cmd`: a program's standard output without its last line break. It runs once for each directory and arguments. */
+/**
+ * `run_cmd`: a program's standard output without its last line break. It runs once for each directory and arguments, but
+ * units do not share a failure.
+ */
 export function runCommand(evaluation: Evaluation, directory: string, given: readonly string[]): Answer | undefined {
   const start = given.findIndex((argument) => !options.includes(argument));
   const [isQuiet, isGlobal, isUncached] = options.map((option) => given.slice(0, start).includes(option));
@@ -16,12 +20,17 @@ export function runCommand(evaluation: Evaluation, directory: string, given: rea
   if (isGlobal && isUncached) return { problem: `use only one of ${options.slice(1).join(" and ")}` };
   for (const file of [program, ...args].filter(mayBeFile)) evaluation.noteRead(path.resolve(directory, file));
   const request = isUncached ? evaluation.requestAnew : evaluation.request;
-  return request(["run_cmd", isGlobal ? "" : directory, program, args], async () => {
+  const { unitFile } = evaluation;
+  const run = async (): Promise<Answer> => {
     const answer = await programOutputOf(evaluation, directory, program, args);
-    if (typeof answer !== "string") return answer;
+    if (typeof answer !== "string") return { ...answer, unitFile };
     if (!isQuiet) evaluation.onOutput?.(answer);
     return answer.replace(/\n$/, "");
-  });
+  };
+  const key = ["run_cmd", isGlobal ? "" : directory, program, args];
+  const shared = request(key, run);
+  const hasFailedElsewhere = typeof shared === "object" && shared.unitFile !== unitFile;
+  return hasFailedElsewhere ? request([unitFile, ...key], run) : shared;
 }
 
 /** Whether an argument of a program looks like the path of a file. */
@@ -37,13 +46,22 @@ export function decryptFile(evaluation: Evaluation, file: string): Value | Answe
     evaluation.diags.add(unitError("Program not found", `To decrypt ${file}, install sops and put it on the PATH.`));
     return undefined;
   }
-  const answer = evaluation.request(["sops", file], () =>
+  const answer = evaluation.request([modificationTimeOf(file), "sops", file], () =>
     programOutputOf(evaluation, path.dirname(file), "sops", ["--decrypt", file]),
   );
   if (typeof answer !== "string") return answer;
   const text = withMarks(stringValue(answer), decryptedMarks);
   evaluation.noteSecret(text);
   return text;
+}
+
+/** Undefined if the file cannot be reached, which `sops` then reports. */
+function modificationTimeOf(file: string): number | undefined {
+  try {
+    return statSync(file).mtimeMs;
+  } catch {
+    return undefined;
+  }
 }
 
 async function programOutputOf(

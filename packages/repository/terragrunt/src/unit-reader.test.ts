@@ -16,11 +16,13 @@ async function read(files, { env = {}, outputsOf, command = "plan", isOfMany = f
     writeFileSync(path.join(top, name), text);
   }
   const options = { dialect: dialects.tofu, command, args: [], separator, ...(isOfMany && { startDirectory: top }) };
-  const reader = new UnitReader({ env: { PATH: process.env.PATH, ...env }, ...options });
+  const printed = [];
+  const onOutput = (text) => printed.push(text);
+  const reader = new UnitReader({ env: { PATH: process.env.PATH, ...env }, onOutput, ...options });
   const { value: unit, diagnostics } = await reader.read(path.join(top, "u/terragrunt.hcl"), { outputsOf });
   const inputs = Object.fromEntries([...(unit?.inputs ?? [])].map(([name, value]) => [name, inputText(value)]));
   const errors = diagnostics.map(({ summary, subject }) => (subject ? `${subject.start.line}: ${summary}` : summary));
-  return { top, reader, unit, inputs, errors };
+  return { top, reader, unit, inputs, errors, printed };
 }
 
 describe("Terragrunt 1.2", () => {
@@ -112,6 +114,67 @@ describe("Terragrunt 1.2", () => {
   });
 
   it.each([
+    ['templatestring("a-$${b}", { b = 1 })', "a-1"],
+    ['urldecode("a%20b")', "a b"],
+    ['base64gunzip(base64gzip("a"))', "a"],
+    ['cidrcontains("10.0.0.0/8", "10.0.0.1")', "true"],
+    ["issensitive(ephemeralasnull(1))", "false"],
+    ['assumenotnull("a")', "a"],
+    ['nonsensitive("a")', "a"],
+    ['sum(["1", 2])', "3"],
+    ['templatefile("outer.tpl", {})', "true"],
+    ['core::upper("a")', "failed"],
+  ])("evaluates %s by the release that the unit asks for", async (call, want) => {
+    const resultWith = async (pin, constraint) => {
+      const { inputs } = await read({
+        ".terragrunt-version": pin,
+        "root.hcl": `locals { release = trimspace("${constraint}") }\nterragrunt_version_constraint = local.release`,
+        "u/outer.tpl": '${templatefile("inner.tpl", {})}',
+        "u/inner.tpl": '${startswith("ab", "a")}',
+        "u/terragrunt.hcl": `include { path = lower("../root.hcl") }\ninputs = { v = try(${call}, "failed") }`,
+      });
+      return inputs.v;
+    };
+    const results = [resultWith("1.2.0", ">= 1.0"), resultWith("", ">= 1.2"), resultWith("1.1.3", ">= 1.0")];
+    expect(await Promise.all(results)).toEqual([want, want, "failed"]);
+  });
+
+  it.each([
+    ["", [expect.stringContaining("urldecode needs Terragrunt 1.2")]],
+    ["1.0.6", []],
+    ["1.2.0", []],
+  ])("names a function that try hides only without a pin: %j", async (pin, want) => {
+    const text = 'inputs = { a = try(urldecode("a"), ""), b = can(urldecode("b")) }';
+    expect((await read({ ".terragrunt-version": pin, "u/terragrunt.hcl": text })).printed).toEqual(want);
+  });
+
+  it.each(["try(later(), 1)", "can(later())", 'try(templatestring("$${later()}", {}), 1)'])(
+    "refuses %s with a later pin",
+    async (call) => {
+      const errorsWith = async (pin) =>
+        (await read({ ".terragrunt-version": pin, "u/terragrunt.hcl": `inputs = { v = ${call} }` })).errors;
+      expect([await errorsWith("1.2.0"), await errorsWith("1.3.0")]).toEqual([
+        [],
+        [expect.stringContaining("function")],
+      ]);
+    },
+  );
+
+  it("keeps the older bytes in base64gzip_compat", async () => {
+    const files = { ".terragrunt-version": "1.2.0", "u/terragrunt.hcl": 'inputs = { a = base64gzip_compat("hello") }' };
+    const { inputs } = await read(files, { env: { TG_EXPERIMENT: "base64gzip-compat" } });
+    expect(inputs).toEqual({ a: "H4sIAAAAAAAA/8pIzcnJBwAAAP//AQAA//+GphA2BQAAAA==" });
+  });
+
+  it("runs a shared command again in the next unit if it has failed", async () => {
+    const text = 'inputs = { v = run_cmd("--terragrunt-global-cache", "cat", "text") }';
+    const { top, reader, errors } = await read({ "u/terragrunt.hcl": text, "w/terragrunt.hcl": text, "w/text": "a" });
+    const { diagnostics } = await reader.read(path.join(top, "w/terragrunt.hcl"));
+    expect([errors, diagnostics]).toEqual([["1: Error in function call"], []]);
+  });
+
+  it.each([
+    ["s3", "skip_object_ownership = true, skip_location_constraint = true"],
     ["azurerm", 'location = "west", skip_versioning = true'],
     ["s3", "enable_bucket_root_access = true"],
   ])("keeps from the backend %s the settings %s", async (type, settings) => {
@@ -195,6 +258,16 @@ describe("reading a unit", () => {
       'inputs = { s = "$${a}", o = { k = "$${a}" }, n = 12345678901234567890.5, z = null }',
     );
     expect(inputs).toEqual({ s: "${a}", o: '{"k":"$${a}"}', n: "12345678901234567890.5", z: undefined });
+  });
+
+  it("reads a configuration that its run_cmd has written", async () => {
+    const { inputs } = await read({
+      "u/v.hcl": 'inputs = { v = "old" }',
+      "u/new.hcl": 'inputs = { v = "new" }',
+      "u/terragrunt.hcl":
+        'locals { a = run_cmd("cp", "new.hcl", "v.hcl") }\ninputs = read_terragrunt_config("v.hcl").inputs',
+    });
+    expect(inputs).toEqual({ v: "new" });
   });
 
   it("runs each command once, also where its arguments are random or come from another", async () => {

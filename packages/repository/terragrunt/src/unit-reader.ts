@@ -37,6 +37,7 @@ import { unknownVariable } from "./partial-text.js";
 import { abspathFunction } from "./path-functions.js";
 import { originalInTemplate, type Placement } from "./placement.js";
 import { separatorProblems } from "./portable-state.js";
+import { RequestedReleases } from "./requested-releases.js";
 import { unitError } from "./section.js";
 import { decodeStack, type Stack } from "./stack-file.js";
 import type { OutputsOf, Unit, UnitDraft, UnitOutline, UnitRole } from "./unit.js";
@@ -77,13 +78,16 @@ interface Pass {
   readonly unitScope: () => UnitScope | undefined;
 }
 
-/** Reads units for one command. It parses each file once, and keeps the results of functions that start programs. */
+/** Reads units for one command. It keeps the results of functions that start programs, and the parsed files. */
 export class UnitReader {
   /** The text of every file that has been parsed, for diagnostics. */
   readonly sources = new Map<string, Uint8Array>();
   readonly #options: ReaderOptions;
   readonly #refusedOptions: readonly Diagnostic[];
   readonly #files = new Map<string, WithDiagnostics<ConfigFile | undefined>>();
+  /** The keys of the `#files` that have been parsed since the last step that could write them. */
+  readonly #currentFiles = new Set<string>();
+  readonly #releases = new RequestedReleases();
   #requests = new Map<string, Promise<void>>();
   #answers = new Map<string, Answer>();
   /** The results of `uuid` and similar functions, so that every pass over a unit gets the same values. */
@@ -244,8 +248,12 @@ export class UnitReader {
     return { value: { components, idleTemplates, filesRead }, diagnostics: [...this.#refusedOptions, ...errors] };
   }
 
-  /** Make `run_cmd` start its programs again when the unit is next read, except those with a global cache. */
-  forgetCommands(file: string): void {
+  /**
+   * Call this after a step that may have written files. They are then parsed again, and the `run_cmd` calls of the unit
+   * `file` start their programs again, except those that it shares with other units.
+   */
+  forgetReads(file: string): void {
+    this.#currentFiles.clear();
     const prefix = JSON.stringify(["run_cmd", path.dirname(file)]).slice(1, -1);
     for (const key of [...this.#answers.keys()].filter((each) => each.includes(prefix))) {
       this.#answers.delete(key);
@@ -366,7 +374,12 @@ export class UnitReader {
   }
 
   #request(key: string, start: () => Promise<Answer>): Promise<void> {
-    const running = this.#requests.get(key) ?? start().then((answer) => void this.#answers.set(key, answer));
+    const finish = (answer: Answer): void => {
+      this.#answers.set(key, answer);
+      // A program may have written a file that has already been parsed.
+      this.#currentFiles.clear();
+    };
+    const running = this.#requests.get(key) ?? start().then(finish);
     this.#requests.set(key, running);
     return running;
   }
@@ -403,8 +416,9 @@ export class UnitReader {
       },
     });
     const options = { baseDirectory, now: () => this.#startTime, files, crypto: nodeCrypto, charsets: nodeCharsets };
-    return builtInFunctions(options, (name, found) => {
-      if (name === "base64gzip") return gzipFunction(found, options, unit.unitScope());
+    const seriesFor = (name: string) => this.#releases.seriesForCall(name, unit.unitScope());
+    return builtInFunctions(options, seriesFor, (name, found) => {
+      if (name === "base64gzip") return gzipFunction(found, options, unit.unitScope(), seriesFor(name));
       if (name === "templatefile") return readingFirst(rendering(found), baseDirectory, files);
       if (name === "abspath") return abspathFunction(found, template ?? file, unit);
       return name === "uuid" || name === "bcrypt" ? repeatable(name, found) : found;
@@ -416,14 +430,17 @@ export class UnitReader {
     from: SourceRange | undefined,
     type: FileType = fileTypeOf(file),
   ): WithDiagnostics<ConfigFile | undefined> {
-    const known = this.#files.get(`${type} ${file}`);
-    if (known !== undefined) return known;
+    const key = `${type} ${file}`;
+    const known = this.#files.get(key);
+    if (known !== undefined && this.#currentFiles.has(key)) return known;
     const diags = new DiagnosticList();
     const body = this.#parse(file, from, diags);
     const decoded =
       body && decodeConfigFile({ path: file, source: this.sources.get(file) ?? new Uint8Array(), type }, body, diags);
     const loaded = { value: diags.hasErrors ? undefined : decoded, diagnostics: diags.items };
-    if (body !== undefined) this.#files.set(`${type} ${file}`, loaded);
+    if (body === undefined) return loaded;
+    this.#files.set(key, loaded);
+    this.#currentFiles.add(key);
     return loaded;
   }
 

@@ -1,12 +1,15 @@
 // The commands that look at Terragrunt's units and stacks without running them.
+
 import path from "node:path";
 import { escapeLine, hasErrors } from "@landform/diagnostics";
 import { diagnosticDocument, formatJson } from "@landform/json-output";
 import { type Component, type Components, findComponents, validateComponents } from "@landform/multi-root";
 import { relativePath } from "@landform/terragrunt";
+import { commandForUnits } from "../arguments/command-for-units.js";
 import { filterOption, readFilters } from "../arguments/filter-flag.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { Usage } from "../arguments/help.js";
+import { takeSwitch } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import {
   columnsText,
@@ -113,11 +116,12 @@ function listingCommand<Flags extends FlagSet>(
       if (parsed.error !== undefined || parsed.args.length > 0)
         return usageError(context, usage, parsed.error ?? tooManyArguments);
       const flags = valuesOf(listingFlags, ordered);
-      const [command = "", ...args] = (flags.as || flags["queue-construct-as"]).split(" ");
+      const [typed = "", ...args] = (flags.as || flags["queue-construct-as"]).split(" ");
+      const { command } = commandForUnits({ command: typed, args });
       const filters = [...flags.filter, ...(flags.external ? ["{./**}..."] : [])];
       const found = await search(context, filters, command || "find");
       if (found === undefined) return 1;
-      const isReversed = command === "destroy" || args.includes("-destroy");
+      const isReversed = command === "destroy" || takeSwitch(args, "destroy").value === true;
       const sorted = flags.dag || command ? inRunOrder(found.selected, isReversed) : found.selected;
       const isShown = ({ name, isExcluded }: Component): boolean =>
         !(command && isExcluded) && !(flags["no-hidden"] && hiddenStep.test(name));

@@ -17,6 +17,7 @@ import {
 } from "@landform/project";
 import { mergeEnvironments } from "@landform/system";
 import { isOptionOn, passedArguments, relativePath } from "@landform/terragrunt";
+import { commandForUnits } from "../arguments/command-for-units.js";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { filterOption, readFilters } from "../arguments/filter-flag.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -156,7 +157,9 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         return reportError(context, "Invalid argument", "Use either -changed-since or a filter with a Git range.");
       const preset: OrderedFlag[] = [];
       parseFlags(argv.slice(0, countPreset([name], context.env, argv)), specs, (one) => preset.push(one));
-      const typed = { command: unitCommands[name] ?? name, args: context.typedArguments ?? argv };
+      const typed =
+        context.unitCommand ??
+        commandForUnits({ command: unitCommands[name] ?? name, args: context.typedArguments ?? argv }, argv);
       const results = new RunReport([typed.command, ...passedArguments(typed.args)]);
       const selection = {
         roots: common.root,

@@ -12,7 +12,7 @@ const withValue =
   queue-include-units-reading report-file report-format report-schema-file source source-map strict-control tf-path
   units-that-include version-manager-file-name working-dir`.split(/\s+/);
 
-const switches = `all backend-bootstrap backend-require-bootstrap cas-offline cas-refresh
+const switches = `all backend-bootstrap backend-require-bootstrap cas-offline cas-refresh check-dependencies
   dependency-fetch-output-from-state disable-command-validation engine-skip-check
   destroy-dependencies-check disable-bucket-update experiment-mode fail-fast filter-affected filter-allow-destroy graph
   inputs-debug log-disable log-show-abs-paths no-auto-approve no-auto-init no-auto-provider-cache-dir no-auto-retry no-cas

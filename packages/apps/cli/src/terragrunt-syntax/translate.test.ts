@@ -35,7 +35,6 @@ it.each([
   ["hcl fmt --filter ./a/**", "fmt -filter=./a/** -hcl"],
   ["stack generate --filter ./a|type=stack", "stack generate -filter=./a|type=stack"],
   ["run --all --filter a -- fmt -check", "fmt -all -filter=a -check"],
-  ["run --all refresh", "apply -all -refresh-only -auto-approve"],
   ["run --all -- fmt -check", "fmt -recursive -check"],
   ["hcl fmt --check --diff --exclude-dir vendor", "fmt -exclude-dir=vendor -hcl --check --diff"],
   ["hclfmt --terragrunt-check --terragrunt-hclfmt-file a.hcl", "fmt -hcl -check a.hcl"],
@@ -92,4 +91,12 @@ it("gives a former variable its present name, also in our own form of a command"
 
 it("refuses a file of filters that it cannot read", async () => {
   expect((await translate("run --all plan --filters-file missing")).error).toMatch(/missing selects the units/);
+});
+
+it("runs a refresh of all units as an apply, which the units see as a refresh", async () => {
+  expect(await translateTerragrunt(["run", "--all", "refresh", "-lock=false"], {})).toEqual({
+    argv: ["apply", "-all", "-refresh-only", "-auto-approve", "-lock=false"],
+    env: {},
+    unitCommand: { command: "refresh", args: ["-lock=false"] },
+  });
 });

@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { ProcessEnvironment } from "@landform/system";
-import { operandsLast, UnreadableFilters, withRenamedVariables } from "@landform/terragrunt";
+import { operandsLast, type ReaderOptions, UnreadableFilters, withRenamedVariables } from "@landform/terragrunt";
 import { allFilters, type Options, storedFilters, typedFilters } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
@@ -8,6 +8,8 @@ export interface Translation {
   readonly argv: readonly string[];
   readonly env: ProcessEnvironment;
   readonly error?: string;
+  /** The command that units see, if that is not the one in `argv`. */
+  readonly unitCommand?: Pick<ReaderOptions, "command" | "args">;
   /** Why the command has nothing to do, and ends successfully. */
   readonly nothingToRun?: string;
 }
@@ -118,6 +120,7 @@ export async function translateTerragrunt(argv: readonly string[], original: Pro
   for (const [option, values] of line.options) env[variableOf(option)] = values.join(",");
   return {
     env,
+    ...(isAll && name === "refresh" && { unitCommand: { command: name, args: passed } }),
     argv: [
       ...(chdir === undefined ? [] : [`-chdir=${chdir}`]),
       ...leading.filter((word) => !/^--?(?:chdir=|no-color$)/.test(word)),

@@ -5,6 +5,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { withTarget } from "@landform/dialect";
 import { openUnit, type UnitNeeds, type UsedErrorRule, unitPreparerForWatch } from "@landform/multi-root";
 import { operandsLast } from "@landform/terragrunt";
+import { commandForUnits } from "../arguments/command-for-units.js";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
@@ -29,7 +30,7 @@ export async function runInUnit(
   if (!reportFile) return runAsUnit({ file }, name, run, context, args);
   const target = path.resolve(reportFile);
   const unit = path.basename(path.dirname(file));
-  const results = new RunReport(name.split("_"));
+  const results = new RunReport(commandForUnits({ command: name, args }).command.split("_"));
   results.note(unit, "started");
   const onErrorRule = (directory: string, rule: UsedErrorRule): void => {
     if (directory === path.dirname(file)) results.noteErrorRule(unit, rule);
@@ -64,8 +65,7 @@ async function runAsUnit(
   };
   const options: UnitOptions = {
     ...listeners,
-    command,
-    args: context.typedArguments ?? [...member, ...args],
+    ...commandForUnits({ command, args: context.typedArguments ?? [...member, ...args] }, args),
     env,
     dialect: context.dialect,
     askedDialect: dialectChooser.asked,
@@ -83,7 +83,7 @@ async function runAsUnit(
       unitPreparerForWatch(file, { ...options, command: "plan", presetVariables }, variables);
     return run({ ...context, unitDirectory: path.dirname(file), unitRounds: rounds }, args);
   }
-  const isDestroying = needs.destroys && command !== "plan";
+  const isDestroying = options.command === "destroy";
   if (isDestroying && !(await checkDependents(file, context, args))) return 1;
   const opening = await openUnit(file, needs, options);
   const { value: unit, sources } = opening;
@@ -164,10 +164,14 @@ function needsOf(
   args: readonly string[],
   planFile: string | undefined,
 ): Pick<UnitNeeds, "inputs" | "destroys"> {
-  const plansDestroy = takeSwitch(args, "destroy").value === true;
   // A saved plan can be applied without the unit's configuration being asked again.
-  const destroys = command === "destroy" || (plansDestroy && (command === "apply" || Boolean(planFile)));
-  if (destroys || /^(?:console|why)$/.test(command) || (command === "plan" && !planFile))
+  const canBeApplied = (all: readonly string[]): boolean =>
+    command === "apply" || takeFlags(all, ["out"]).taken.length > 0;
+  const destroys: UnitNeeds["destroys"] = (extra) => {
+    const all = [...extra, ...args];
+    return command === "destroy" || (takeSwitch(all, "destroy").value === true && canBeApplied(all));
+  };
+  if (destroys([]) || /^(?:console|why)$/.test(command) || (command === "plan" && !planFile))
     return { inputs: "mocked", destroys };
   return { inputs: /^(?:plan|apply|refresh|import|test|query|moves|adopt)$/.test(command) ? "real" : "none", destroys };
 }

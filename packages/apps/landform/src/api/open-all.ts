@@ -221,10 +221,9 @@ export class LandformRoots {
     fixed: PlanningOptions = {},
   ): Promise<RootsOutcome> {
     return this.#call(options, [...new Set([...keys, ...applyKeys])], async (call, run) => {
-      const { first, ...rounds } = await this.#plan(call, fixed.mode === "destroy" ? "destroy" : "apply", options, {
-        ...run,
-        options: { ...run.options, ...fixed },
-      });
+      const planning = { ...run.options, ...fixed };
+      const command = planning.mode === "destroy" ? "destroy" : "apply";
+      const { first, ...rounds } = await this.#plan(call, command, options, { ...run, options: planning });
       return this.#apply(call, first, options, rounds, run);
     });
   }

@@ -2,7 +2,8 @@ import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
 import type { Directory, GeneratedStacks, RootsDirectory } from "@landform/repository/roots";
-import { abbreviatedNameList } from "../root.js";
+import { isWithin } from "@landform/system";
+import { abbreviatedNameList, rootError } from "../root.js";
 import type { GenerateOptions } from "./generate-stacks.js";
 
 export interface SearchedDirectories {
@@ -31,7 +32,9 @@ export async function directoriesWithStacks(
     .map(({ name }) => path.join(base, name));
   if (stackDirectories.length === 0) return { directories: existing };
   const { generateStacks } = await import("./generate-stacks.js");
-  const stacks = await generateStacks(stackDirectories, await options());
+  const generation = await options();
+  checkBoundary(stackDirectories, generation, diags);
+  const stacks = await generateStacks(stackDirectories, generation);
   const all = roots.list(new DiagnosticList(), base);
   const blocks = [...roots.file.renames, ...roots.file.removals];
   const hasBlock = (name: string): boolean => blocks.some(({ from }) => from === roots.nameOf(path.join(base, name)));
@@ -47,6 +50,18 @@ export async function directoriesWithStacks(
     diags.add({ severity: "warning", summary: "Units are no longer declared", detail });
   }
   return { directories: usableDirectories(base, all, stacks), stacks };
+}
+
+/** Terragrunt 1.2 leaves out the stacks beside the discovery boundary, so they must not run here. */
+function checkBoundary(stacks: readonly string[], options: GenerateOptions, diags: DiagnosticSink): void {
+  const { env, startDirectory: start } = options;
+  const given = env.TG_DISCOVERY_BOUNDARY;
+  if (!given || start === undefined) return;
+  const boundary = path.resolve(start, given);
+  const beside = stacks.find((each) => isWithin(each, start) && !isWithin(each, boundary) && !isWithin(boundary, each));
+  if (beside === undefined || !isWithin(boundary, start)) return;
+  const detail = `landform does not support a --discovery-boundary that leaves out the stack in ${beside}. Run the command in ${given}.`;
+  diags.add(rootError("Unsupported Terragrunt option", detail));
 }
 
 /** Drop the templates of stacks, the copies that failed, and the copies that no stack file declares any more. */

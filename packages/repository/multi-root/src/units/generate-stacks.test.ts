@@ -135,6 +135,25 @@ dependency "db" {
     });
   });
 
+  it("give an injected unit its catalog's source and its own autoinclude", async () => {
+    const flag = "update_source_with_cas = true";
+    const injected = block("unit", "db", "../db", `${flag}\nautoinclude {\ninputs = { size = 5 }\n}`);
+    const remote = repository({
+      ...catalog,
+      "catalog/outer/terragrunt.stack.hcl": block("stack", "inner", "../inner", `${flag}\nautoinclude {\n${injected}}`),
+      "catalog/inner/terragrunt.stack.hcl": "",
+    });
+    const stack = block("stack", "outer", `${remote.directory}//catalog/outer`);
+    expect(Object.values((await repository({ "terragrunt.stack.hcl": stack }).open()).units)).toEqual([5]);
+  });
+
+  it.each([
+    ["dev", ["Unsupported Terragrunt option"]],
+    [".", []],
+  ])("are refused beside the discovery boundary %s", async (boundary, want) => {
+    expect((await repository(live).open({ TG_DISCOVERY_BOUNDARY: boundary })).said).toEqual(want);
+  });
+
   it("remove the files and values that are gone, and keep states and undeclared units", async () => {
     const { at, write, open } = repository({ ...live, "catalog/db/more/old.tf": "" });
     await open();

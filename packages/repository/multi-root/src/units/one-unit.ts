@@ -27,7 +27,8 @@ export interface UnitNeeds {
   readonly showsState?: boolean;
   /** The command whose `extra_arguments` to use, if not those of the running command. */
   readonly argumentsOf?: string;
-  readonly destroys: boolean;
+  /** Whether the command destroys the unit, given its `extra_arguments`. */
+  readonly destroys: (extra: readonly string[]) => boolean;
   /** Called with the working directory as soon as it is known. `false` stops the command. */
   readonly onDirectory: (directory: string) => Promise<boolean>;
 }
@@ -107,7 +108,7 @@ export async function openOneUnit(
   const unit = await (needs.inputs === "none"
     ? outputs.resolveSettings(file, diags)
     : outputs.resolve(file, { allowsMocks: needs.inputs === "mocked" }, diags));
-  if (needs.destroys && unit?.settings?.preventsDestroy)
+  if (unit?.settings?.preventsDestroy && needs.destroys(extraArguments(unit, unit.settings, command)))
     diags.add(rootError("Unit cannot be destroyed", `${file} sets prevent_destroy. To destroy the unit, remove that.`));
   const prepared =
     unit?.settings && !diags.hasErrors ? await runner.prepare(unit, unit.settings, command, diags) : undefined;

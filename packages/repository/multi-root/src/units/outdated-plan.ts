@@ -14,12 +14,14 @@ export async function isPlanOutdated(
   const { tree, described, lastPlanned } = progress;
   if (lastPlanned === undefined && progress.canReuseDescription) return false;
   progress.canReuseDescription = false;
-  tree.runner.reader.forgetCommands(described.file);
+  tree.runner.reader.forgetReads(described.file);
   const sources = lastPlanned?.sources ?? { current: outputsByFile(tree, planned), allowsMocks: false };
   const current = withoutNullOutputs(sources, outputsByFile(tree, applied));
   if (lastPlanned === undefined) return isSavedPlanOutdated(progress, sources, current);
+  if (progress.plannedFiles?.haveChanged()) return true;
   const now = await tree.outputs.resolve(described.file, { ...sources, current }, new DiagnosticList());
-  return !isDeepStrictEqual([lastPlanned.unit.inputs, lastPlanned.unit.settings], [now?.inputs, now?.settings]);
+  const compared = (unit: Unit | undefined) => [unit?.source.text, unit?.inputs, unit?.settings];
+  return !isDeepStrictEqual(compared(lastPlanned.unit), compared(now));
 }
 
 /** The planned outputs, except those that turned out to be null. A state does not store null outputs. */

@@ -1,3 +1,4 @@
+import path from "node:path";
 import { isWhollyKnown } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { VariableOption } from "@landform/project";
@@ -8,6 +9,7 @@ import type { LoadedRoot } from "../loaded-root.js";
 import { type RootsRun, rootError } from "../root.js";
 import type { UnitPlan, UnitPlanStep } from "../root-unit.js";
 import { ignoreFailureInRun, withRetries } from "./error-rules.js";
+import { PlannedFiles } from "./planned-files.js";
 import { type OpenedCopy, openWorkingCopy, withUnitMembers } from "./prepare-steps.js";
 import { withCurrentWorkspace } from "./prepared-unit.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -21,11 +23,12 @@ import { outputsByFile, type UnitProgress, type UnitTree, withUnitVariables } fr
 export async function startUnitPlan(
   progress: UnitProgress,
   linked: LoadedRoot,
-  { run, isDestroy, planned, followsChanges }: UnitPlanStep,
+  { run, isDestroy, planned, followsChanges, followsPlanHooks }: UnitPlanStep,
   diags: DiagnosticList,
 ): Promise<UnitPlan | "waiting" | undefined> {
   const { tree, described } = progress;
   const { command } = tree.runner.options;
+  if (command === "plan" && followsPlanHooks) tree.runner.reader.forgetReads(described.file);
   const sources = { current: outputsByFile(tree, planned), allowsMocks: isDestroy };
   const unit = progress.canReuseDescription ? described : await tree.outputs.resolve(described.file, sources, diags);
   if (unit === undefined) return undefined;
@@ -52,13 +55,30 @@ export async function startUnitPlan(
   progress.hasRunBeforeHooks = true;
 
   const root = await reloadIfChanged(tree, linked, { opened, hasBeforeHooks, variables }, diags);
-  const { project, options } = root;
+  const { options } = root;
+  const followsApplies = isApplyingCommand(command) && !isDestroy && unit.dependencies.length > 0;
+  const files = followsApplies ? new PlannedFiles(context, variableFilesOf(context, variables, command)) : undefined;
+  progress.plannedFiles = files;
+  const project = files?.recordingReads(root.project) ?? root.project;
   const ready = {
     ...root,
     project: [...inputs.values()].every(isWhollyKnown) ? project : withDeferringProviders(project),
     inputs: await variablesForPlan(inputs, project, options.variables ?? [], await sharedVariableNames(tree)),
   };
-  return createUnitPlan(withUnitMembers(ready, { links: linksForSecretInputs(unit), planFile }), run, context, command);
+  const members = { links: linksForSecretInputs(unit), planFile };
+  return createUnitPlan(withUnitMembers(ready, members), run, context, command, files);
+}
+
+/** The files among a unit's `variables`, and its optional variable files, which may not exist yet. */
+function variableFilesOf(
+  { unit, settings }: HookContext,
+  variables: readonly VariableOption[],
+  command: string,
+): readonly string[] {
+  const optional = settings.extraArguments
+    .filter(({ commands }) => commands.includes(command))
+    .flatMap(({ optionalFiles }) => optionalFiles.map((file) => path.resolve(unit.directory, file)));
+  return [...variables.flatMap((each) => (each.kind === "file" ? each.path : [])), ...optional];
 }
 
 /** Add the options of a unit's `extra_arguments` to a run, and the secrets that they contain. */
@@ -98,7 +118,13 @@ async function reloadIfChanged(
   return root;
 }
 
-function createUnitPlan(root: LoadedRoot, run: RootsRun, context: HookContext, command: string): UnitPlan {
+function createUnitPlan(
+  root: LoadedRoot,
+  run: RootsRun,
+  context: HookContext,
+  command: string,
+  files: PlannedFiles | undefined,
+): UnitPlan {
   return {
     root,
     run: withExtraArguments(run, context, command),
@@ -108,13 +134,14 @@ function createUnitPlan(root: LoadedRoot, run: RootsRun, context: HookContext, c
       const failure = isIgnored ? undefined : failureText(findings);
       // If an apply follows this plan, the apply step runs the after hooks.
       const isApplyNext = isApplyingCommand(command) && failure === undefined && !isIgnored;
+      if (isApplyNext) files?.takeSnapshot();
       return isApplyNext ? [] : runAfterHooks(context, command, failure);
     },
   };
 }
 
 function isApplyingCommand(command: string): boolean {
-  return command === "apply" || command === "destroy";
+  return ["apply", "destroy", "refresh"].includes(command);
 }
 
 function preventDestroyError(file: string): Diagnostic {

@@ -6,13 +6,13 @@ import { readExtraFlags, type VariableOption } from "@landform/project";
 import type { OpenRound, WatchedDisk, WatchRound } from "@landform/project/watch";
 import { ModuleScanner, readerWithUnsavedFiles } from "@landform/repository/roots";
 import { localModuleOf } from "@landform/repository/units";
-import { isWithin } from "@landform/system";
-import { type UnitDraft, UnitReader, type UnitSource } from "@landform/terragrunt";
+import { type UnitDraft, UnitReader } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
 import { type OpenUnit, openOneUnit, type SharedRunner } from "./one-unit.js";
 import type { RunnerOptions } from "./runner-options.js";
 import { failureText } from "./unit-hooks.js";
+import { possibleOriginalPaths } from "./working-copy.js";
 
 /**
  * Returns the function that prepares a unit before each plan of `plan -watch` or of the editor. Like `plan`, it reads
@@ -32,7 +32,7 @@ export function unitPreparerForWatch(
     last = undefined;
     const draft = await new UnitReader(options).draft(file);
     await watchConfiguration(draft, disk);
-    const needs = { inputs: "mocked", destroys: false, onDirectory: async () => true } as const;
+    const needs = { inputs: "mocked", destroys: () => false, onDirectory: async () => true } as const;
     const { value: unit, diagnostics, sources } = await openOneUnit(file, needs, { ...options, signal }, shared);
     // Start watching these files only now, because a hook may have written them, for example to decrypt a variable
     // file.
@@ -102,13 +102,4 @@ async function watchConfiguration({ directory, source, filesRead }: UnitDraft, d
     const names = (await disk.files.list(each)) ?? [];
     for (const name of names.filter(isConfigurationFile)) disk.watched.file(path.join(each, name));
   }
-}
-
-/** The possible originals of a path in the working copy: first in the unit's directory, and then in a local source. */
-function possibleOriginalPaths(source: UnitSource, unitDirectory: string, copy: string): readonly string[] {
-  const moved = (from: string, to: string) => (isWithin(copy, from) ? [path.join(to, path.relative(from, copy))] : []);
-  return [
-    ...moved(source.workingDirectory, unitDirectory),
-    ...(source.package.kind === "local" ? moved(source.copyDirectory, source.package.directory) : []),
-  ];
 }

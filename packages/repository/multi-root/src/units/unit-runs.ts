@@ -46,6 +46,7 @@ export async function planWithUnits(
     isDestroy: mode === "destroy",
     planned: (other: string) => outputsOfPlan(before.find((each) => each.name === other)),
     followsChanges: before.some(hasChanges),
+    followsPlanHooks: before.some(hasPlanHooks),
   };
   const started = before.some(({ status }) => status === "waiting")
     ? "waiting"
@@ -79,6 +80,10 @@ export async function planWithUnits(
   run.report(name, after, unit.sources());
   if (hasErrors(after)) return failed([...planned.findings, ...after]);
   return { ...planned, unit, ...(isIgnored && { isIgnored }) };
+}
+
+function hasPlanHooks({ unit }: RootPlan): boolean {
+  return unit?.described?.settings?.hooks.some(({ commands }) => commands.includes("plan")) === true;
 }
 
 /** The placeholder for a root that cannot be planned until its dependencies, `before`, have been applied. */

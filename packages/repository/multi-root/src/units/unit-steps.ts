@@ -18,6 +18,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
     hasRunBeforeHooks: false,
     failedApplies: 0,
     lastPlanned: undefined,
+    plannedFiles: undefined,
   };
   return {
     prepare: (root, readsOutputs = false) => prepareRoot(progress, root, readsOutputs),

@@ -1,6 +1,7 @@
 import type { VariableOption } from "@landform/project";
 import type { Unit } from "@landform/terragrunt";
 import type { OutputsOfRoot } from "../root-unit.js";
+import type { PlannedFiles } from "./planned-files.js";
 import type { OutputSources, OutputsOfFile, UnitOutputs } from "./unit-outputs.js";
 import type { UnitRunner } from "./unit-runner.js";
 
@@ -27,6 +28,8 @@ export interface UnitProgress {
   failedApplies: number;
   /** The unit as evaluated for its latest plan, and the outputs used for that. Undefined if the plan is a saved one. */
   lastPlanned: { readonly unit: Unit; readonly sources: OutputSources } | undefined;
+  /** The files of the latest plan. Set if dependencies may be applied between that plan and its apply. */
+  plannedFiles: PlannedFiles | undefined;
 }
 
 /**

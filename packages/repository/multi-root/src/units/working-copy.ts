@@ -4,7 +4,7 @@ import { isConfigurationFile } from "@landform/analysis";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { lockFileName } from "@landform/installer";
 import type { FileContent, UnitFiles } from "@landform/repository/units";
-import { writeInPlace } from "@landform/system";
+import { isWithin, writeInPlace } from "@landform/system";
 import type { UnitSource } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 import { encodeCopyManifest, moduleManifestName, sourceManifestName } from "./copy-manifest.js";
@@ -123,4 +123,13 @@ export function saveLockFile({ unit, settings }: HookContext, diags: DiagnosticS
     const detail = `It cannot be copied to ${unit.directory}: ${fileProblem(error)}.`;
     diags.add(rootError("Failed to save the lock file", detail));
   }
+}
+
+/** The possible originals of a path in the working copy: first in the unit's directory, and then in a local source. */
+export function possibleOriginalPaths(source: UnitSource, unitDirectory: string, copy: string): readonly string[] {
+  const moved = (from: string, to: string) => (isWithin(copy, from) ? [path.join(to, path.relative(from, copy))] : []);
+  return [
+    ...moved(source.workingDirectory, unitDirectory),
+    ...(source.package.kind === "local" ? moved(source.copyDirectory, source.package.directory) : []),
+  ];
 }

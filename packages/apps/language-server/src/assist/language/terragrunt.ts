@@ -72,6 +72,7 @@ const descriptions: Readonly<Record<BlockType, string>> = {
 
 /** Terragrunt's own functions: their parameters, and what they return. */
 export const terragruntFunctions: Readonly<Record<string, readonly [parameters: string, description: string]>> = {
+  base64gzip_compat: ["text", "What base64gzip gave before Terragrunt 1.2."],
   constraint_check: ["version constraint", "Whether a version meets a constraint."],
   deep_merge: ["objects...", "Merges objects at every depth, and concatenates their lists."],
   find_in_parent_folders: ["name fallback", "The path of the nearest file of this name above the unit."],
