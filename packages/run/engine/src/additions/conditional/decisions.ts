@@ -4,7 +4,7 @@ import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import { objectBefore } from "../../graph/ordering/object-before.js";
 import { type ApplyVertex, isConfigVertex, type ResourceVertex, type Vertex } from "../../graph/vertex.js";
 import { indexState } from "../../state-index.js";
-import { blocksIn, ChangedBlocks } from "../common/changed-blocks.js";
+import { blockNameOf, blocksIn, ChangedBlocks } from "../common/changed-blocks.js";
 import { handlesOf, isBelow } from "../common/object-names.js";
 import type { Sources } from "../common/value-sources.js";
 import { strandsChildren, type WaitingChildren } from "../common/waiting-children.js";
@@ -75,6 +75,10 @@ export class Decisions {
       this.obstacles.exchangesName(change, values) ||
       strandsChildren(change, values, this.#blocks.schemaOf(change), this.#waiting)
     );
+  }
+
+  dependsOn(change: Change, other: Change): boolean {
+    return this.#blocks.dependenciesOf(change).includes(blockNameOf(other));
   }
 
   blocksReadBy(change: Change): readonly ResourceVertex[] {

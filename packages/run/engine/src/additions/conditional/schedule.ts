@@ -99,11 +99,13 @@ export class Schedule {
    * `obstacles`, and has them replaced. Without those, it goes on waiting.
    */
   async waitForRivals(
-    vertex: Vertex,
+    vertex: ApplyVertex,
     rivals: readonly ResourceInstanceChange[],
     obstacles?: () => readonly ResourceInstanceChange[],
   ): Promise<boolean> {
     if (this.postponed.isClear(vertex) || !rivals.some((old) => this.postponed.isOverdue(old))) return true;
+    const hasOtherRivals = rivals.some((old) => old !== vertex.change);
+    if (obstacles !== undefined && hasOtherRivals) this.#replaceDependents(vertex, obstacles);
     void this.postponed.whenSettled(rivals).then(() => this.#room.release(vertex));
     const mayStart = await this.#room.wait(
       vertex,
@@ -124,6 +126,14 @@ export class Schedule {
 
   close(): Promise<void> {
     return this.#room.close();
+  }
+
+  /** The decision about an obstacle that depends on the step cannot come first, so waiting for a stall would gain nothing. */
+  #replaceDependents({ change }: ApplyVertex, obstacles: () => readonly ResourceInstanceChange[]): void {
+    if (this.#hasFailed || this.#run.isStopping()) return;
+    this.decisions.confirm(
+      obstacles().filter((old) => this.postponed.isOverdue(old) && this.decisions.dependsOn(old, change)),
+    );
   }
 
   /** Take the least drastic measure that lets the apply go on. */

@@ -1,4 +1,4 @@
-import { formatConfigResource } from "@landform/addrs";
+import { formatAbsResource, formatConfigResource } from "@landform/addrs";
 import {
   attributeStep,
   dynamic,
@@ -38,7 +38,7 @@ export function successionsByName(
   };
   return groupByPaths(leaving, namesGivenUp)
     .flatMap(({ paths, members }) => matchAt(paths, { leaving: members, heirs: changedAt(paths, heirs) }))
-    .flatMap((namesakes) => splitByScope(namesakes, blocks));
+    .flatMap((namesakes) => [...splitByScope(namesakes, blocks), ...shiftsIn(namesakes)]);
 }
 
 /** After a round, the arguments that force some replacement of a type count as a name too. */
@@ -80,6 +80,14 @@ function splitByScope({ leaving, heirs }: Succession, blocks: ChangedBlocks): re
       return paths.length === 0 ? [succession] : matchAt(paths, succession);
     }),
   );
+}
+
+/** When a `count` list shifts, its objects are renamed, and pass their names on whatever else differs between them. */
+function shiftsIn({ leaving, heirs }: Succession): readonly Succession[] {
+  const listOf = ({ change }: Leaving): string => formatAbsResource(change.address);
+  const renamed = leaving.filter(({ kind, change }) => kind === "apply" && typeof change.address.key === "number");
+  const heirsByList = groupBy(heirs, listOf);
+  return Array.from(groupBy(renamed, listOf), ([list, old]) => ({ leaving: old, heirs: heirsByList.get(list) ?? [] }));
 }
 
 /** Pair the heirs with the objects whose present values at `paths` they get. */
