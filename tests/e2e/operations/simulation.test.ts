@@ -42,9 +42,6 @@ const namedSeeds = {
   "such an update fails": 10_053,
 };
 
-/** Expected failures among `seeds`. In 3344, a creation does not wait for the rename that frees its name. */
-const stagedSeeds = [3344];
-
 /** Histories that differ from Terraform's while an addition is on. */
 const exactSeeds = {
   "a provider with unknown settings finds nothing, with -all": 10_001,
@@ -61,8 +58,7 @@ async function simulate(...args) {
 
 it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
   const output = await simulate("1-30", ...Object.values(seeds), ...Object.values(namedSeeds));
-  expect(output).toMatch(/^56 histories: \d+ equal, \d\d better, 3 named, \d staged, 0 broken\.$/m);
-  expect((output.match(/^\d+(?= staged)/gm) ?? []).map(Number)).toEqual(stagedSeeds);
+  expect(output).toMatch(/^56 histories: \d+ equal, \d\d better, 3 named, 0 staged, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 
