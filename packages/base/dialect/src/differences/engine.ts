@@ -4,6 +4,10 @@ import { always, before, onlyTerraform, onlyTofu } from "../feature-releases.js"
 export const engineDifferences = {
   /** Every problem of a `for_each` value is reported, not only the first. */
   allForEachProblems: onlyTofu,
+  /** Neither validation rules nor references to an unchanged resource make an apply need the values behind them. */
+  applySkipsUnchangedBlocks: { terraform: before("1.10") },
+  /** An apply does not fail for a value that no change, provider, check or root output needs. */
+  applySkipsUnusedValues: { terraform: before("1.10"), tofu: always },
   /** Provider functions are called on the configured provider, which may have more than its schema lists. */
   configuredProviderFunctions: { tofu: "1.7" },
   /** Creating an object fires `replace_triggered_by`. */
@@ -82,6 +86,8 @@ export const engineDifferences = {
   moveCapabilityRequired: onlyTerraform,
   /** A provider's diagnostics about a move name the target instance. */
   moveDiagnosticsHaveAddress: onlyTofu,
+  /** Later runs of a test can refer to an output that is null. */
+  nullRunOutputs: onlyTerraform,
   /** A null value for a deprecated variable causes no warning. */
   nullSkipsDeprecation: onlyTerraform,
   /** An overridden resource is imported without asking its provider. */

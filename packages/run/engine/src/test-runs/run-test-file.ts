@@ -97,7 +97,7 @@ async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput)
   const {
     result,
     state,
-    ephemeralOutputs = new Map<string, Value>(),
+    unstoredOutputs = new Map<string, Value>(),
     fileErrors = [],
   }: RunOutcome = isSkipped
     ? skipped(run)
@@ -106,9 +106,9 @@ async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput)
   if (errors.length === 0) errors.push(...fileErrors);
   if (state !== undefined) {
     states.set(key, { state, run, index: file.runs.indexOf(run) });
-    outputs.set(run.name, objectValue(new Map([...outputsOf(state), ...ephemeralOutputs])));
+    outputs.set(run.name, objectValue(new Map([...outputsOf(state), ...unstoredOutputs])));
   } else if (result.plan !== undefined && hasFeature(suite.context.dialect, "plannedRunOutputs")) {
-    outputs.set(run.name, objectValue(new Map([...plannedOutputs(result.plan), ...ephemeralOutputs])));
+    outputs.set(run.name, objectValue(new Map([...plannedOutputs(result.plan), ...unstoredOutputs])));
   }
   results.set(run, result);
   suite.emit({ kind: "runDone", file: name, result, made: [...states.values()] });

@@ -1,5 +1,5 @@
 import type { LoadedConfig, ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
-import { emptyObjectValue, type Value } from "@landform/cty";
+import { emptyObjectValue, nullValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { formatTraversal } from "@landform/hcl";
@@ -42,8 +42,8 @@ export interface RunOutcome {
   readonly result: TestRunResult;
   /** Set when something may have changed. */
   readonly state?: State;
-  /** Outputs for later runs that neither the plan nor the state holds. */
-  readonly ephemeralOutputs?: ReadonlyMap<string, Value>;
+  /** Outputs for later runs that no state holds: ephemeral and null ones. */
+  readonly unstoredOutputs?: ReadonlyMap<string, Value>;
   /** Errors of the file that made it skip the run. */
   readonly fileErrors?: readonly Diagnostic[];
 }
@@ -134,7 +134,7 @@ async function planOnly(prepared: PreparedRun): Promise<RunOutcome> {
   const result = { ...conclude(prepared, diagnostics, watched.assertions()), ...seen };
   return {
     result: withExpectedFailures(result, planned.diagnostics, prepared),
-    ephemeralOutputs: watched.ephemeralOutputs,
+    unstoredOutputs: watched.unstoredOutputs,
   };
 }
 
@@ -161,7 +161,7 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   return {
     state,
     result: withExpectedFailures(result, diagnostics, prepared),
-    ephemeralOutputs: watched.ephemeralOutputs,
+    unstoredOutputs: watched.unstoredOutputs,
   };
 }
 
@@ -224,11 +224,14 @@ function planRequest({ run, state, variables, context }: PreparedRun): PlanReque
 function watch({ file, run, outputs, variables, context, verbose }: PreparedRun) {
   let assertions: Assertions | undefined;
   const { dialect, config } = context;
-  const ephemeralOutputs = new Map<string, Value>();
+  const unstoredOutputs = new Map<string, Value>();
   const inspect: Inspect = async (inspection) => {
     for (const { name, ephemeral } of config.module.outputs.values()) {
-      const value = ephemeral ? inspection.output(name) : undefined;
-      if (value !== undefined) ephemeralOutputs.set(name, value);
+      const value = inspection.output(name);
+      if (value === undefined) continue;
+      if (ephemeral) unstoredOutputs.set(name, value);
+      else if (value.kind === "null" && hasFeature(dialect, "nullRunOutputs"))
+        unstoredOutputs.set(name, nullValue(value.type));
     }
     const input = {
       run,
@@ -241,7 +244,7 @@ function watch({ file, run, outputs, variables, context, verbose }: PreparedRun)
     };
     assertions = await checkAssertions(input, inspection);
   };
-  return { inspect, assertions: () => assertions, ephemeralOutputs };
+  return { inspect, assertions: () => assertions, unstoredOutputs };
 }
 
 /** Assertions say nothing where something else went wrong. */

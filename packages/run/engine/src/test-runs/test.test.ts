@@ -157,6 +157,21 @@ describe("what the runs of a test share", () => {
   });
 });
 
+describe("a null output of an earlier run", () => {
+  it.each([
+    { tool: "terraform", command: "apply", want: "pass" },
+    { tool: "terraform", command: "plan", want: "pass" },
+    { tool: "tofu", command: "apply", want: "error: Unsupported attribute" },
+  ])("$tool, after $command: $want", async ({ tool, command, want }) => {
+    const assertion = 'assert {\ncondition = var.name == null && run.a.key == null\nerror_message = "No."\n}';
+    const files = {
+      "outputs.tf": 'output "key" { value = one(test_disk.unused[*].name) }\noutput "other" { value = 1 }',
+      "a.tftest.hcl": run("a", `command = ${command}`) + planRun("b", "variables { name = run.a.key }", assertion),
+    };
+    expect((await tested(files, { dialect: dialects[tool] })).runs).toEqual(["pass", want]);
+  });
+});
+
 describe("a provider outside the hashicorp namespace", () => {
   const requires = (name) => `terraform {\nrequired_providers {\n${name} = { source = "acme/test" }\n}\n}\n`;
   const configured = (name) => `provider "${name}" { region = "x" }\n`;
