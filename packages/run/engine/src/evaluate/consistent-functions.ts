@@ -1,6 +1,5 @@
 import {
-  type CtyFunction,
-  callFunction,
+  asString,
   containsMark,
   dynamic,
   functionError,
@@ -12,53 +11,46 @@ import {
   valueToJson,
   withoutMarksDeep,
 } from "@landform/cty";
-import type { FunctionTable } from "@landform/hcl";
+import { quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CryptoAccess } from "@landform/lang";
+import type { FileCall, FileCallHandler } from "./file-calls.js";
 
 /** The hash of each result by the hash of its call, both in hexadecimal. Planning records them, applying checks them. */
 export type FunctionResults =
   | { readonly kind: "record"; readonly hashes: Map<string, string> }
-  | { readonly kind: "check"; readonly hashes: ReadonlyMap<string, string> };
+  | {
+      readonly kind: "check";
+      readonly hashes: ReadonlyMap<string, string>;
+      /** Called when a recorded call has another result, or fails. */
+      readonly onDifference?: () => void;
+    };
 
-/** `functions` in which those that read files fail if they return something else during apply than they did in the plan. */
-export function withConsistentFiles(
-  functions: FunctionTable,
-  results: FunctionResults,
-  crypto: CryptoAccess,
-): FunctionTable {
-  const wrapped = new Map<string, CtyFunction>();
-  const get = (name: string): CtyFunction | undefined => {
-    const known = wrapped.get(name);
-    if (known !== undefined) return known;
-    const fn = functions.get(name);
-    if (fn !== undefined) wrapped.set(name, readsFiles.test(name) ? consistent(name, fn, results, crypto) : fn);
-    return wrapped.get(name);
+/** Makes a function that reads files fail if it returns something else during apply than it did in the plan. */
+export function requireConsistency(results: FunctionResults, crypto: CryptoAccess, dialect: Dialect): FileCallHandler {
+  return (call) => {
+    const { name, args, result } = call;
+    const key = hashOf(tupleValue([stringValue(name), ...args]), crypto);
+    if (key === undefined) return result;
+    if (isFunctionError(result)) {
+      if (results.kind === "check" && results.hashes.has(key)) results.onDifference?.();
+      return result;
+    }
+    const hash = hashOf(result, crypto);
+    if (hash === undefined) return result;
+    if (results.kind === "record") {
+      results.hashes.set(key, hash);
+      return result;
+    }
+    if ((results.hashes.get(key) ?? hash) === hash) return result;
+    results.onDifference?.();
+    return functionError(inconsistency(call, dialect));
   };
-  return { ...functions, get };
 }
 
-const readsFiles = /^(?:core::)?(?:file|templatefile)/;
-
-const takesAnything = { allowNull: true, allowUnknown: true, allowDynamic: true, allowMarked: true };
-
-function consistent(name: string, fn: CtyFunction, results: FunctionResults, crypto: CryptoAccess): CtyFunction {
-  return {
-    description: fn.description,
-    parameters: fn.parameters.map((parameter) => ({ ...parameter, ...takesAnything })),
-    returnType: () => dynamic,
-    renderWithMarks: fn.renderWithMarks,
-    call(args) {
-      const result = callFunction(fn, args);
-      if (isFunctionError(result)) return result;
-      const key = hashOf(tupleValue([stringValue(name), ...args]), crypto);
-      const hash = hashOf(result, crypto);
-      if (key === undefined || hash === undefined) return result;
-      if (results.kind === "record") results.hashes.set(key, hash);
-      return (results.hashes.get(key) ?? hash) === hash
-        ? result
-        : functionError("function returned an inconsistent result");
-    },
-  };
+function inconsistency({ args: [path] }: FileCall, { name, version }: Dialect): string {
+  const file = path?.kind === "known" && path.marks.size === 0 ? quoted(asString(path)) : "the file";
+  return `function returned an inconsistent result: ${file} has changed since the plan. Terraform refuses that from 1.13 on, and the dialect is ${name}-${version}`;
 }
 
 /** None for unknown values, and for ephemeral ones: not even their hash may be saved. */

@@ -2,7 +2,8 @@ import { hasFeature, languageOf } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { OperationContext } from "../operation.js";
-import { type FunctionResults, withConsistentFiles } from "./consistent-functions.js";
+import { type FunctionResults, requireConsistency } from "./consistent-functions.js";
+import { type FileCall, interceptFileCalls } from "./file-calls.js";
 
 /** When the functions are called. */
 export interface FunctionStage {
@@ -11,26 +12,34 @@ export interface FunctionStage {
   /** When planning began; none: not known. */
   readonly planTime?: Date;
   readonly functionResults?: FunctionResults;
+  readonly onFileCall?: (call: FileCall) => void;
 }
 
 /** The functions that expressions of a run can call. */
 export function functionsFor(
   context: OperationContext,
-  { isApply, planTime, functionResults }: FunctionStage,
+  { isApply, planTime, functionResults, onFileCall }: FunctionStage,
 ): FunctionTable {
   const crypto = context.functionAccess?.crypto;
-  const checked = (table: FunctionTable): FunctionTable =>
+  const check =
     functionResults && crypto && hasFeature(context.dialect, "consistentFileFunctions")
-      ? withConsistentFiles(table, functionResults, crypto)
-      : table;
-  return checked(
+      ? requireConsistency(functionResults, crypto, context.dialect)
+      : undefined;
+  const intercepted = (table: FunctionTable): FunctionTable => {
+    if (check === undefined && onFileCall === undefined) return table;
+    return interceptFileCalls(table, (call) => {
+      onFileCall?.(call);
+      return check?.(call) ?? call.result;
+    });
+  };
+  return intercepted(
     functionTable({
       dialect: languageOf(context.dialect),
       baseDirectory: context.directories.root,
       pureOnly: !isApply,
       ...context.functionAccess,
       // A template can read a file even if its own result is unknown, and so has no hash.
-      inTemplates: checked,
+      inTemplates: intercepted,
       ...(planTime === undefined ? {} : { planTimestamp: planTime.getTime() }),
     }),
   );

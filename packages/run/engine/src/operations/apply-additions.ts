@@ -1,6 +1,6 @@
 // Everything that an apply does beyond Terraform's is listed here.
 
-import type { DiagnosticList } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { applyScheduled } from "../additions/conditional/apply-conditional.js";
 import { connectConditional, hasConditionalChanges } from "../additions/conditional/connect-conditional.js";
@@ -16,12 +16,25 @@ import type { BuiltApplyGraph } from "../graph/build-apply-graph.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, type Executor } from "../walk/apply/apply-vertex.js";
+import type { PlannedInstances } from "../walk/apply/expand-planned.js";
+import { tolerateUnusedValues } from "../walk/apply/tolerate-unused-values.js";
+import type { RunInput } from "../walk/create-run.js";
 import type { Walk } from "../walk/walk.js";
+import { changedFileErrors } from "./changed-files.js";
 
 export function addedOrders({ exact, mayFollowRound }: Plan): OrderingSteps {
   // After a round, the waits restore an order that one apply would have had.
   const waitsForNames = exact !== true || mayFollowRound === true;
   return { connectConditional, ...(waitsForNames && { connectHeirs }) };
+}
+
+/** Errors before the first change, for which Terraform would stop halfway. */
+export function addedRefusals(
+  { graph }: BuiltApplyGraph,
+  input: RunInput,
+  planned: PlannedInstances,
+): readonly Diagnostic[] {
+  return planned.plan.exact === true ? [] : changedFileErrors(graph, input, planned);
 }
 
 export interface ApplyAdditions {
@@ -37,7 +50,7 @@ export function createApplyAdditions(
   run: ApplyRun,
   diags: DiagnosticList,
 ): ApplyAdditions {
-  const plain: Executor = (vertex) => applyVertex(vertex, run);
+  const plain = tolerateUnusedValues((vertex) => applyVertex(vertex, run), graph, run);
   const checked = withDoubtsChecked(withSuspectsRead(plain, run), run);
   const schedule = hasConditionalChanges(run.plan) ? new Schedule(graph, checked, run, diags) : undefined;
   const checkLostObjects = prepareLostObjectsCheck(configVertices, run);

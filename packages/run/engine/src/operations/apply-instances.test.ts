@@ -150,7 +150,7 @@ check "c" {
   expect(log).toEqual(["create a", "read d", "create b"]);
 });
 
-it.each(['module "m" {\nsource = "./m"', 'resource "test_object" "a" {'])(
+it.each(['module "m" {\nsource = "./m"', 'resource "test_object" "a" {\nname = each.value'])(
   "reports a planned instance that for_each no longer has: %j",
   async (header) => {
     const cloud = new TestCloud();

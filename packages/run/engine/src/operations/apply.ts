@@ -25,11 +25,12 @@ import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
+import type { PlannedInstances } from "../walk/apply/expand-planned.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
-import { createRun } from "../walk/create-run.js";
+import { createRun, type RunInput } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
-import { addedOrders, createApplyAdditions } from "./apply-additions.js";
+import { addedOrders, addedRefusals, createApplyAdditions } from "./apply-additions.js";
 import { applyDrained, Drain } from "./drain.js";
 import { UncheckedImports } from "./unchecked-imports.js";
 import { UnverifiedResults } from "./unverified-results.js";
@@ -72,6 +73,26 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect } = input;
+  const runInput: RunInput = {
+    context,
+    schemas,
+    providers,
+    variables: variablesOf(plan, request.variables),
+    rules: plan.lifecycleRules,
+    isApply: true,
+    unexpanded: unexpandedIn(plan.deferred),
+    deferralAllowed: plan.deferred.length > 0,
+    planTime: plan.timestamp,
+    ...(plan.functionResults && { functionResults: { kind: "check", hashes: plan.functionResults } }),
+  };
+  const planned: PlannedInstances = {
+    plan,
+    prior: start === plan.priorState ? input.state : indexState(plan.priorState),
+    leaving: leavingInstances(plan),
+    deferred: deferredInstances(plan),
+  };
+  diags.addAll(addedRefusals(built, runInput, planned));
+  if (diags.hasErrors) return;
   const unchecked = new UncheckedImports(context.guard === undefined ? [] : plan.changes);
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
@@ -84,25 +105,11 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const tally = new ChangeTally(graph.vertices, working);
   request.onWalk?.(() => tally.standing());
   const run: ApplyRun = {
-    ...createRun({
-      context,
-      schemas,
-      providers,
-      variables: variablesOf(plan, request.variables),
-      rules: plan.lifecycleRules,
-      isApply: true,
-      unexpanded: unexpandedIn(plan.deferred),
-      deferralAllowed: plan.deferred.length > 0,
-      planTime: plan.timestamp,
-      ...(plan.functionResults && { functionResults: { kind: "check", hashes: plan.functionResults } }),
-    }),
-    plan,
+    ...createRun(runInput),
+    ...planned,
     plannedOutputs: knownOutputs(plan),
     facts,
-    prior: start === plan.priorState ? input.state : indexState(plan.priorState),
-    leaving: leavingInstances(plan),
     isSelected: (block, address) => isPlanned(input.selection, block, address),
-    deferred: deferredInstances(plan),
     working,
     invocationsOf: indexInvocations(plan.invocations),
     instanceActions,

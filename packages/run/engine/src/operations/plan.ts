@@ -78,7 +78,7 @@ function planOnce(
     const startedAt = context.now?.() ?? new Date();
     const diags = new DiagnosticList();
     const functionResults = new Map<string, string>();
-    const constants = new ConstantLocals({ kind: "record", hashes: functionResults });
+    const constants = new ConstantLocals();
     const planned = withGeneratedConfig(context, request);
     const schemas = await loadSchemas(planned.context, request.priorState, providers, diags);
     if (!diags.hasErrors) await context.providerInputs?.collect(context.config.module, schemas, context.dialect);

@@ -68,8 +68,7 @@ async function walkValidation(
   for (const diagnostic of missing) diags.add(diagnostic);
   const graph = missing.length > 0 ? undefined : buildGraph(configGraph, input, diags, context.log);
   if (graph === undefined) return;
-  const { functionResults } = constants;
-  const stage = { isApply: false, isValidation: true, ...(functionResults && { functionResults }) };
+  const stage = { isApply: false, isValidation: true };
   const run = createRun({ context, schemas, providers, variables: new Map(), constants, ...stage });
   await walk(
     graph,

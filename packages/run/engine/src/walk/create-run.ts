@@ -1,7 +1,8 @@
 import { Limiter } from "@landform/dag";
+import type { FunctionTable } from "@landform/hcl";
 import type { FunctionResults } from "../evaluate/consistent-functions.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
-import { type FunctionStage, functionsFor } from "../evaluate/functions.js";
+import { functionsFor } from "../evaluate/functions.js";
 import { LiveModules } from "../evaluate/live-modules.js";
 import { createScopes, type Scopes } from "../evaluate/module-scope.js";
 import type { InputValues, OperationContext } from "../operation.js";
@@ -41,27 +42,29 @@ export function createRun(input: RunInput): Run {
     isValidation,
   });
   const limiter = new Limiter(context.parallelism);
-  const scopesFor = (stage: FunctionStage): Scopes =>
+  const scopesFor = (functions: FunctionTable): Scopes =>
     createScopes(
       { dialect, workspace, directories, isApply, isValidation },
-      functionsFor(context, stage),
+      functions,
       providerFunctions,
       isValidation ? schemas : undefined,
     );
-  const { functionResults, ...stage } = input;
-  const unchecked = scopesFor(stage);
-  const checked = functionResults === undefined ? unchecked : scopesFor(input);
+  const { functionResults, constants, ...unchecked } = input;
+  const functions = functionsFor(context, input);
+  const scopes = scopesFor(functions);
+  const tracked = constants && functionsFor(context, { ...input, onFileCall: (call) => constants.noteFileCall(call) });
   return {
     context,
     schemas,
     providers,
     variables,
     rules: input.rules ?? [],
-    constants: input.constants,
+    constants,
     modules: new LiveModules(context.config, context.test?.outputsOf),
-    scopes: isValidation ? unchecked : checked,
-    localScopes: checked,
-    providerScopes: unchecked,
+    functions,
+    scopes,
+    localScopes: tracked === undefined ? scopes : scopesFor(tracked),
+    providerScopes: functionResults === undefined ? scopes : scopesFor(functionsFor(context, unchecked)),
     providerFunctions,
     openObjects: new OpenObjects(),
     limiter,

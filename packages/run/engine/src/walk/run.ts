@@ -1,5 +1,6 @@
 import type { Resource } from "@landform/addrs";
 import type { Limiter } from "@landform/dag";
+import type { FunctionTable } from "@landform/hcl";
 import type { LifecycleRule } from "@landform/plan";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
 import type { LiveModules } from "../evaluate/live-modules.js";
@@ -16,8 +17,10 @@ export interface Run {
   readonly schemas: Schemas;
   readonly providers: ProviderInstances;
   readonly modules: LiveModules;
+  /** The built-in functions of `scopes`. */
+  readonly functions: FunctionTable;
   readonly scopes: Scopes;
-  /** These record the results of file functions in validation too, because the plan reuses its `constants`. */
+  /** These also report the calls of file functions to `constants`. */
   readonly localScopes: Scopes;
   /** These neither record nor check files, because credentials may change between a plan and its apply. */
   readonly providerScopes: Scopes;

@@ -1,11 +1,17 @@
-import { type AbsResourceInstance, formatAbsResourceInstance, type InstanceKey } from "@landform/addrs";
+import {
+  type AbsResourceInstance,
+  formatAbsResourceInstance,
+  type InstanceKey,
+  instanceKeyValue,
+} from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { errorAt } from "../../diagnostics.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
-import { hasInstance, instanceData, type Repetition } from "../../evaluate/repetition.js";
+import { hasInstance, type InstanceData, instanceData, type Repetition } from "../../evaluate/repetition.js";
+import { referencesOf } from "../../graph/references-of.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import type { ApplyVertex } from "../../graph/vertex.js";
+import type { ApplyVertex, ResourceVertex } from "../../graph/vertex.js";
 import { applyData } from "../../resource/apply-data.js";
 import { type ApplyTask, applyManaged } from "../../resource/apply-managed.js";
 import { missingSelf } from "../../resource/checks/missing-self.js";
@@ -82,11 +88,11 @@ export function declaredInstance(
   const module = run.modules.at(address.module);
   const live = module?.resource(resource.localName);
   if (block === undefined) return undefined;
-  if (module === undefined || live === undefined || lacksEachValue(live.repetition, address.key)) {
+  const data = live && plannedInstanceData(resource, live.repetition, address.key, run);
+  if (module === undefined || data === undefined) {
     diags.add(noLongerDeclared(address));
     return undefined;
   }
-  const data = instanceData(live.repetition, address.key);
   const scope = run.scopes.in(module, data);
   const management = { kind: "declared", config: resource.config, module, data } as const;
   const managed = instanceBlock(block, address, run, management, diags);
@@ -101,8 +107,19 @@ export function declaredInstance(
   return { instance, module };
 }
 
-function lacksEachValue(repetition: Repetition, key: InstanceKey): boolean {
-  return repetition.kind === "forEach" && !hasInstance(repetition, key);
+/** A changed file can take a planned key out of `for_each`. Undefined if the block then lacks its `each.value`. */
+function plannedInstanceData(
+  resource: ResourceVertex,
+  repetition: Repetition,
+  key: InstanceKey,
+  { context, schemas }: ApplyRun,
+): InstanceData | undefined {
+  if (repetition.kind !== "forEach" || hasInstance(repetition, key)) return instanceData(repetition, key);
+  const usesValue = referencesOf({ kind: "expansion", module: resource.module, resource }, { ...context, schemas })
+    .flatMap(({ references }) => references)
+    .some(({ subject }) => subject.kind === "each" && subject.attribute === "value");
+  if (usesValue || key === undefined) return undefined;
+  return { eachKey: instanceKeyValue(key), ...(repetition.keyMarks && { keyMarks: repetition.keyMarks }) };
 }
 
 function noLongerDeclared(address: AbsResourceInstance) {

@@ -4,20 +4,24 @@ import { memoize } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { impliedType } from "@landform/schema";
 import type { ResourceState } from "@landform/state";
-import { hasInstance, instanceKeys } from "../../evaluate/repetition.js";
+import { instanceKeys } from "../../evaluate/repetition.js";
 import { type ExpansionVertex, isEphemeral } from "../../graph/vertex.js";
 import { resourceSchema } from "../../providers/schemas.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { statesByModule } from "../../state-index.js";
 import { expandChecked } from "../expand-resource.js";
+import type { Run } from "../run.js";
 import { emptyValues, storedValue, storedValues, type TypedSchemas } from "../stored-values.js";
 import type { ApplyRun } from "./apply-run.js";
+
+export type PlannedInstances = Pick<ApplyRun, "plan" | "prior" | "leaving" | "deferred">;
+export type ExpandingRun = Run & PlannedInstances;
 
 /**
  * Expand a block while a plan is carried out. Until something is done with an instance it is as the state has it; when
  * everything goes away that is all there is to know.
  */
-export function expandPlanned(vertex: ExpansionVertex, run: ApplyRun): Findings {
+export function expandPlanned(vertex: ExpansionVertex, run: ExpandingRun): Findings {
   const { resource } = vertex;
   const schema = resourceSchema(run.schemas, resource.provider.provider, resource.config);
   if (schema === undefined) return nothingFound;
@@ -39,19 +43,36 @@ export function expandPlanned(vertex: ExpansionVertex, run: ApplyRun): Findings 
   return { ...expanded, effects: [...expanded.effects, ...present] };
 }
 
+/** Expand an unchanged block whose `count` or `for_each` cannot be evaluated: it has the stored instances that stay. */
+export function expandStored({ resource }: ExpansionVertex, run: ExpandingRun): Findings {
+  const schema = resourceSchema(run.schemas, resource.provider.provider, resource.config);
+  if (schema === undefined) return nothingFound;
+  const schemas: TypedSchemas = { schema, type: impliedType(schema.block) };
+  const states = run.prior.byConfigResource.get(formatConfigResource(resource.address)) ?? [];
+  const stored = states.flatMap((state) => {
+    const instances = new Map([...state.instances].filter(([key]) => !run.leaving.has(nameOf(state, key))));
+    const staying = { ...state, instances };
+    return storedValues(resource, [staying], schemas, run.modules)
+      .filter((effect) => effect.kind === "resourceExpanded")
+      .flatMap((expanded) => [expanded, ...presentValues(expanded, staying, run, schemas)]);
+  });
+  const empty = emptyValues(resource, schemas.type, run.modules.instancesOf(resource.module));
+  return { diagnostics: [], effects: [...empty, ...stored] };
+}
+
 type Expanded = Extract<Effect, { kind: "resourceExpanded" }>;
 
 /** What the state has of a resource, but for what is about to leave it. */
 function presentValues(
-  { module, resource, repetition }: Expanded,
+  { module, resource }: Expanded,
   state: ResourceState,
-  run: ApplyRun,
+  run: ExpandingRun,
   schemas: TypedSchemas,
 ): readonly Effect[] {
   const effects: Effect[] = [];
   const concealed = concealedUnchanged(run.plan);
   for (const [key, instance] of state.instances) {
-    const isLeaving = !hasInstance(repetition, key) && run.leaving.has(nameOf(state, key));
+    const isLeaving = run.leaving.size > 0 && run.leaving.has(nameOf(state, key));
     if (isLeaving) continue;
     const marks = concealed.size === 0 ? undefined : concealed.get(nameOf(state, key));
     const stored = storedValue(state, instance, schemas);
@@ -73,7 +94,7 @@ const concealedUnchanged = memoize(({ changes }: Plan): ReadonlyMap<string, read
 function deferredValues(
   { resource: vertex }: ExpansionVertex,
   { module, resource, repetition }: Expanded,
-  run: ApplyRun,
+  run: ExpandingRun,
 ): readonly Effect[] {
   return instanceKeys(repetition).flatMap((key): readonly Effect[] => {
     const name = formatAbsResourceInstance({ module: module.address, resource: vertex.address.resource, key });

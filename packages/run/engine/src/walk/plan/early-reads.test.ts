@@ -2,10 +2,11 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { describe, expect, it } from "vitest";
 import type { OperationContext, PlanRequest } from "../../operation.js";
+import { apply } from "../../operations/apply.js";
 import { plan } from "../../operations/plan.js";
 import { applied, contextFor, formatDiagnostics, formatState, planRequest } from "../../testing/engine-fixture.js";
 import { formatPlan } from "../../testing/format-plan.js";
-import { TestCloud } from "../../testing/test-provider.js";
+import { TestCloud, testProvider } from "../../testing/test-provider.js";
 import { ReadWatcher } from "../../testing/watch-reads.js";
 
 const object = (name: string, more = "") => `resource "test_object" "${name}" {\nname = "${name}"\n${more}\n}\n`;
@@ -53,6 +54,21 @@ it("reads a chain at the limit, each object once, and reports the reads in depen
   expect(reads.moments.filter(({ length }) => length === 4).length).toBeGreaterThanOrEqual(4);
   expect(reads.started).toHaveLength(20);
   expect(events).toEqual(Array.from({ length: 20 }, (_, at) => `test_object.c${at}`));
+});
+
+it("reads the objects of the provider local in dependency order", async () => {
+  const cloud = new TestCloud();
+  const requirement = 'terraform {\nrequired_providers {\ntest = { source = "hashicorp/local" }\n}\n}\n';
+  const start = testProvider(cloud);
+  const context = {
+    ...(await contextFor({ "main.tf": requirement + chain(4) }, cloud)),
+    providers: { get: () => start },
+  };
+  const { state } = await apply(context, { plan: (await plan(context, planRequest)).value, variables: new Map() });
+  const reads = new ReadWatcher();
+  await plan(reads.watch(context), { ...planRequest, priorState: state });
+  expect(reads.started).toHaveLength(4);
+  expect(reads.mostAtOnce).toBe(1);
 });
 
 it("keeps to a limit by pattern", async () => {

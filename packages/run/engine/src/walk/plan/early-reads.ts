@@ -64,6 +64,8 @@ export class EarlyReads implements EarlyReader {
   start({ address, instances }: ConfiguredProvider): void {
     // The built-in provider has no latency. With `for_each`, an expression selects the instance that reads an object.
     if (isBuiltInProvider(address.provider) || instances !== undefined) return;
+    // The objects of this provider are files, which a data source before them may write.
+    if (address.provider.type === "local") return;
     this.#byProvider ??= groupBy(readableBlocks(this.#graph), ({ provider }) => formatAbsProviderConfig(provider));
     const limiters = new Set<Limiter>();
     for (const vertex of this.#byProvider.get(formatAbsProviderConfig(address)) ?? []) {
