@@ -82,10 +82,10 @@ describe("a file that differs from the plan's, from Terraform 1.13 on", () => {
 });
 
 describe("a changed file that decides the instances of a block, before Terraform 1.13", () => {
-  it("does not stop the change of an instance that uses only its key", async () => {
-    const source = user('for_each = toset([file("data")])', "value = [each.key, local.step]");
+  it("does not stop the creation of an instance that uses only its key", async () => {
+    const source = user('for_each = toset(local.step == 1 ? [] : [file("data")])', "value = each.key");
     const { log, problems } = await secondApply(source, () => "two", { dialect: terraform });
-    expect([problems, ...log.sort()]).toEqual(["", "update a2", "update b"]);
+    expect([problems, ...log.sort()]).toEqual(["", "create b", "update a2"]);
   });
 
   it("does not show a deleted instance to other blocks", async () => {

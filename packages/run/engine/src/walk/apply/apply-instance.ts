@@ -1,9 +1,4 @@
-import {
-  type AbsResourceInstance,
-  formatAbsResourceInstance,
-  type InstanceKey,
-  instanceKeyValue,
-} from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance, instanceKeyValue } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { errorAt } from "../../diagnostics.js";
@@ -11,7 +6,7 @@ import type { LiveModule } from "../../evaluate/live-module.js";
 import { hasInstance, type InstanceData, instanceData, type Repetition } from "../../evaluate/repetition.js";
 import { referencesOf } from "../../graph/references-of.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import type { ApplyVertex, ResourceVertex } from "../../graph/vertex.js";
+import type { ApplyVertex } from "../../graph/vertex.js";
 import { applyData } from "../../resource/apply-data.js";
 import { type ApplyTask, applyManaged } from "../../resource/apply-managed.js";
 import { missingSelf } from "../../resource/checks/missing-self.js";
@@ -88,7 +83,7 @@ export function declaredInstance(
   const module = run.modules.at(address.module);
   const live = module?.resource(resource.localName);
   if (block === undefined) return undefined;
-  const data = live && plannedInstanceData(resource, live.repetition, address.key, run);
+  const data = live && plannedInstanceData({ resource, change }, live.repetition, run);
   if (module === undefined || data === undefined) {
     diags.add(noLongerDeclared(address));
     return undefined;
@@ -107,18 +102,19 @@ export function declaredInstance(
   return { instance, module };
 }
 
-/** A changed file can take a planned key out of `for_each`. Undefined if the block then lacks its `each.value`. */
+/** A changed file can take a planned key out of `for_each`. A new object is still created, unless it uses `each.value`. */
 function plannedInstanceData(
-  resource: ResourceVertex,
+  { resource, change }: Pick<ApplyVertex, "resource" | "change">,
   repetition: Repetition,
-  key: InstanceKey,
   { context, schemas }: ApplyRun,
 ): InstanceData | undefined {
+  const { key } = change.address;
   if (repetition.kind !== "forEach" || hasInstance(repetition, key)) return instanceData(repetition, key);
+  if (change.change.action !== "create" || key === undefined) return undefined;
   const usesValue = referencesOf({ kind: "expansion", module: resource.module, resource }, { ...context, schemas })
     .flatMap(({ references }) => references)
     .some(({ subject }) => subject.kind === "each" && subject.attribute === "value");
-  if (usesValue || key === undefined) return undefined;
+  if (usesValue) return undefined;
   return { eachKey: instanceKeyValue(key), ...(repetition.keyMarks && { keyMarks: repetition.keyMarks }) };
 }
 
