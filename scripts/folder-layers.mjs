@@ -38,6 +38,7 @@ export const folderLayers = {
       // Terraform's plan and apply end here, so they import no addition.
       ["additions/common"],
       [
+        "additions/changed-files",
         "additions/doubted-objects",
         "additions/lost-objects",
         "additions/name-waits",

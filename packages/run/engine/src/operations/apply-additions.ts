@@ -2,6 +2,7 @@
 
 import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
+import { changedFileErrors } from "../additions/changed-files/changed-files.js";
 import { applyScheduled } from "../additions/conditional/apply-conditional.js";
 import { connectConditional, hasConditionalChanges } from "../additions/conditional/connect-conditional.js";
 import { Schedule } from "../additions/conditional/schedule.js";
@@ -20,7 +21,6 @@ import type { PlannedInstances } from "../walk/apply/expand-planned.js";
 import { tolerateUnusedValues } from "../walk/apply/tolerate-unused-values.js";
 import type { RunInput } from "../walk/create-run.js";
 import type { Walk } from "../walk/walk.js";
-import { changedFileErrors } from "./changed-files.js";
 
 export function addedOrders({ exact, mayFollowRound }: Plan): OrderingSteps {
   // After a round, the waits restore an order that one apply would have had.

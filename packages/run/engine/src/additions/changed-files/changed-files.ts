@@ -1,18 +1,18 @@
 import { type Graph, reachable, topologicalOrder } from "@landform/dag";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
-import { evaluateBody } from "../evaluate/evaluate-value.js";
-import { hasInstance, instanceData } from "../evaluate/repetition.js";
-import { type ApplyVertex, isEphemeral, type Vertex } from "../graph/vertex.js";
-import { resourceSchema } from "../providers/schemas.js";
-import { type Findings, nothingFound } from "../resource/findings.js";
-import { type ExpandingRun, expandPlanned, type PlannedInstances } from "../walk/apply/expand-planned.js";
-import { createRun, type RunInput } from "../walk/create-run.js";
-import { evaluateLocal } from "../walk/evaluate-local.js";
-import { evaluateOutput } from "../walk/evaluate-output.js";
-import { evaluateVariable } from "../walk/evaluate-variable.js";
-import { expandModuleCall } from "../walk/expand-module-call.js";
-import { recordValue } from "../walk/walk.js";
+import { evaluateBody } from "../../evaluate/evaluate-value.js";
+import { hasInstance, instanceData } from "../../evaluate/repetition.js";
+import { type ApplyVertex, isEphemeral, type Vertex } from "../../graph/vertex.js";
+import { resourceSchema } from "../../providers/schemas.js";
+import { type Findings, nothingFound } from "../../resource/findings.js";
+import { type ExpandingRun, expandPlanned, type PlannedInstances } from "../../walk/apply/expand-planned.js";
+import { createRun, type RunInput } from "../../walk/create-run.js";
+import { evaluateLocal } from "../../walk/evaluate-local.js";
+import { evaluateOutput } from "../../walk/evaluate-output.js";
+import { evaluateVariable } from "../../walk/evaluate-variable.js";
+import { expandModuleCall } from "../../walk/expand-module-call.js";
+import { recordValue } from "../../walk/walk.js";
 
 /**
  * The errors with which an apply would stop halfway because a file differs from the plan's. This evaluates what waits for

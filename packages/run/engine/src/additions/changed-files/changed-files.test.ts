@@ -1,9 +1,16 @@
 import { nodeCrypto } from "@landform/lang/node";
 import { describe, expect, it } from "vitest";
-import { contextFor, formatDiagnostics, formatState, planRequest, terraform, tofu } from "../testing/engine-fixture.js";
-import { TestCloud } from "../testing/test-provider.js";
-import { apply } from "./apply.js";
-import { plan } from "./plan.js";
+import { apply } from "../../operations/apply.js";
+import { plan } from "../../operations/plan.js";
+import {
+  contextFor,
+  formatDiagnostics,
+  formatState,
+  planRequest,
+  terraform,
+  tofu,
+} from "../../testing/engine-fixture.js";
+import { TestCloud } from "../../testing/test-provider.js";
 
 const block = (header, ...lines) => `${[`${header} {`, ...lines, "}"].join("\n")}\n`;
 const user = (...lines) => block('resource "test_object" "b"', 'name = "b"', ...lines);
