@@ -1,3 +1,4 @@
+export { AnswerCache } from "./answer-cache.js";
 export { type CliConfig, type CliConfigProblems, type DevOverride, emptyCliConfig } from "./cli-config/cli-config.js";
 export { impliedMirrors, userCacheDirectory } from "./cli-config/cli-config-locations.js";
 export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-config.js";

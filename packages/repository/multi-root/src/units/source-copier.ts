@@ -24,7 +24,6 @@ export interface CopiedSource {
 export class SourceCopier {
   readonly #options: RunnerOptions;
   readonly #packages = new UnitPackages();
-  readonly #packageDirectories = new Map<string, Promise<string | undefined>>();
   /** The configuration files of the units that this command has already copied. */
   readonly #copied = new Set<string>();
 
@@ -33,17 +32,11 @@ export class SourceCopier {
   }
 
   /** Fetch a source without running hooks or retrying. Resolves to its directory, or to undefined if that fails. */
-  fetchSource(source: UnitSource, remote?: ModuleFetcher): Promise<string | undefined> {
+  async fetchSource(source: UnitSource, remote?: ModuleFetcher): Promise<string | undefined> {
     const hosts = hostOptions(this.#options, this.#options.env);
     if (remote?.fetchSource) return remote.fetchSource(source, hosts);
-    const key = JSON.stringify(source.package);
-    const directory =
-      this.#packageDirectories.get(key) ??
-      this.#packages
-        .directoryOf(source, hosts, false)
-        .then((fetched) => ("problem" in fetched ? undefined : fetched.packageDirectory));
-    this.#packageDirectories.set(key, directory);
-    return directory;
+    const fetched = await this.#packages.directoryOf(source, hosts, false);
+    return "problem" in fetched ? undefined : fetched.packageDirectory;
   }
 
   /** Update the working copy between the hooks of `init-from-module`. Undefined if it cannot be updated. */

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { ModuleNode, ModuleRequest, ResolvedModule } from "@landform/config";
 import { Limiter } from "@landform/dag";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
-import { SharedDownloads } from "@landform/installer";
+import { AnswerCache, SharedDownloads } from "@landform/installer";
 import { openModuleInstaller, openProject, type Project, withLocalModules } from "@landform/project";
 import type { ModuleFetcher, RootSource } from "../root-source.js";
 import { readsState } from "./remote-states.js";
@@ -15,9 +15,10 @@ type Options = RootSource["options"];
 export class RemoteModules implements ModuleFetcher {
   readonly #signal: AbortSignal;
   readonly #downloads: SharedDownloads | undefined;
-  readonly #fetched = new Map<string, Promise<ResolvedModule | undefined>>();
+  readonly #fetched = new AnswerCache<ResolvedModule | undefined>({ keeps: (module) => module !== undefined });
   readonly #searched = new Map<string, Promise<boolean>>();
   readonly #fetching = new Limiter(1);
+  #attempts = 0;
   #store: { readonly directory: string; readonly downloads: SharedDownloads } | undefined;
 
   /** Give `downloads` a directory for modules, because the fetched ones are not installed in any root. */
@@ -53,17 +54,15 @@ export class RemoteModules implements ModuleFetcher {
   #fetch(request: ModuleRequest, options: Options): Promise<ResolvedModule | undefined> {
     const { call } = request;
     const key = JSON.stringify([options.dialect.name, call.source, call.versionConstraint?.constraint]);
-    const folder = `modules-${this.#fetched.size}`;
     const install = async (): Promise<ResolvedModule | undefined> => {
       const directory = this.#store?.directory ?? (await mkdtemp(path.join(tmpdir(), "landform-modules-")));
       this.#store ??= { directory, downloads: this.#downloads ?? new SharedDownloads(directory) };
+      const folder = `modules-${this.#attempts++}`;
       const own = { ...this.#store, folder, installed: new Map(), mayFetch: true, signal: this.#signal };
       const installer = await openModuleInstaller({ ...options, ...own });
       return installer.resolveModule({ ...request, path: [call.name] }, new DiagnosticList());
     };
-    const found = this.#fetched.get(key) ?? this.#fetching.run(install);
-    this.#fetched.set(key, found);
-    return found;
+    return this.#fetched.get(key, () => this.#fetching.run(install));
   }
 }
 

@@ -6,9 +6,12 @@ import {
   type RegistryModuleSource,
 } from "@landform/addrs";
 import {
+  AnswerCache,
   downloadRetries,
   embeddedProviderFor,
+  type FetchProblem,
   listRemoteRefs,
+  type RemoteRefs,
   readPluginPath,
   ServiceHosts,
   type SharedDownloads,
@@ -30,15 +33,15 @@ type Root = Pick<Project, "dialect" | "directory" | "dataDirectory" | "env" | "c
 
 /**
  * Lists releases from registries, mirrors and Git repositories, with the same settings as `init`. It caches each
- * answer.
+ * answer, and asks again after a failure.
  */
 export class ReleaseFinder {
   readonly #signal: AbortSignal | undefined;
   readonly #launchDirectory: string | undefined;
   /** Has the answers of registries, which installing needs too. */
   readonly #answers: SharedDownloads;
-  readonly #refs = new Map<string, ReturnType<typeof listRemoteRefs>>();
-  readonly #providers = new Map<string, Promise<readonly Release[] | ListingFailure>>();
+  readonly #refs = new AnswerCache<RemoteRefs | FetchProblem>({ keeps: (refs) => !("message" in refs) });
+  readonly #providers = new AnswerCache<readonly Release[] | ListingFailure>({ keeps: Array.isArray });
 
   /** Implied mirrors are relative to `launchDirectory`, which defaults to each project's own. */
   constructor(
@@ -53,9 +56,7 @@ export class ReleaseFinder {
   async releasesOf({ origin, present, address }: Dependency, project: Root): Promise<Releases | ListingFailure> {
     if (origin.kind === "git") {
       const repository = withoutRef(origin.address);
-      const asking = this.#refs.get(repository) ?? listRemoteRefs(repository, project.env, this.#signal);
-      this.#refs.set(repository, asking);
-      const refs = await asking;
+      const refs = await this.#refs.get(repository, () => listRemoteRefs(repository, project.env, this.#signal));
       return "message" in refs
         ? { place: address, reason: refs.message }
         : sortReleases(tagReleases(present ?? "", refs));
@@ -91,10 +92,7 @@ export class ReleaseFinder {
       if (list.kind === "notFound" && embeddedProviderFor(provider, providerSetup.embedded)) return [];
       return { place: provider.hostname, reason: unavailableText(list, provider, dialect.productName) };
     };
-    const key = JSON.stringify([provider, methods]);
-    const asking = this.#providers.get(key) ?? ask();
-    this.#providers.set(key, asking);
-    return asking;
+    return this.#providers.get(JSON.stringify([provider, methods]), ask);
   }
 
   #hosts(project: Root): ServiceHosts {
