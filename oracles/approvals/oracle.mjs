@@ -56,7 +56,7 @@ for (let start = 0; start < seeds.length; start += batchSize) {
 }
 for (const name of [...counts.keys()].sort()) console.log(`${name}: ${counts.get(name)}`);
 console.log(`${seeds.length} histories, ${faults} faults`);
-await gitea.close();
+gitea.close();
 process.exit(faults === 0 ? 0 : 1);
 
 async function playBatch(batch) {

@@ -87,7 +87,7 @@ describe.skipIf(!havePostgres || !haveOpenssl)("pg with TLS and passwords (needs
     ["another name with verify-full", "sslmode=verify-full host=127.0.0.1", trusted, /does not match/],
     ["another name with verify-ca", "sslmode=verify-ca host=127.0.0.1", trusted],
     ["a setting of the session", "default_transaction_read_only=on", {}, /read-only transaction/],
-  ])("%s", async (_, keywords, env, refusal = undefined) => {
+  ])("%s", async (_, keywords, env, refusal) => {
     const conn_str = `host=localhost port=${server.port} dbname=postgres user=scram password=secret ${keywords}`;
     await expectConnection(backendBlock("pg", { conn_str }), env, refusal);
   });
@@ -145,7 +145,7 @@ describe.skipIf(!process.env.LANDFORM_CONSUL || !haveOpenssl)(
       ["a folder without a CA", { CONSUL_CAPATH: file("empty"), SSL_CERT_FILE: file("ca.pem") }, unknownAuthority],
       ["a missing folder", { CONSUL_CAPATH: file("missing") }, /no such file/],
       ["an unknown token", { CONSUL_HTTP_TOKEN: "unknown" }, /403/],
-    ])("%s", async (_, env, refusal = undefined) => {
+    ])("%s", async (_, env, refusal) => {
       await expectConnection(backendBlock("consul", { path: "states/network" }), { ...usual, ...env }, refusal);
     });
   },
