@@ -37,7 +37,10 @@ export function findDelays(ours, control, slow) {
   const isHarm = (flaw) => flaw.kind !== "ignored" && !hasOwner(flawsOf(ours), flaw);
   if (here < 0 || there < 0 || flawsOf(control).some(isHarm)) return [];
   const created = control.calls.slice(0, there).filter(({ operation, error }) => operation === "create" && !error);
+  // A stand-in frees a unique value later than the control's destruction does, so that write is not unrelated.
+  const held = ours.before.find(({ owner }) => owner === slow.owner)?.priority ?? undefined;
   return overdueCreations(ours, here)
+    .filter(({ object }) => held === undefined || object?.priority !== held)
     .filter((creation) => hasOwner(created, creation))
     .map(({ owner }) =>
       hasOwner(ours.calls.slice(0, here), { owner })

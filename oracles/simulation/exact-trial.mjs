@@ -57,7 +57,7 @@ export class ExactTrial {
       const theirs = await this.#run({ control: "terraform" }, flags, lockstep.queue);
       differences = lockstep.difference ? [lockstep.difference] : differencesOf(ours.facts, theirs.facts);
       if (differences.length === 0) return [];
-      const known = findKnownDifference({ ours, theirs, flags, differences });
+      const known = findKnownDifference({ ours, theirs, graph: this.commit.graph, flags, differences });
       if (known) return [{ kind: "known", text: known }];
     }
     return differences.map((text) => ({ kind: "different", text }));

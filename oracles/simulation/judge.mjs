@@ -104,15 +104,17 @@ function ownMismatches(ours, control) {
   return onlyIn(mismatchesOf(ours), shared).filter((fault) => hasFinished(control, fault));
 }
 
-/** A control does not keep what it has only failed to destroy, or what it has lost track of and created again. */
+/** A control does not keep what it has only failed to destroy, or what it has lost track of. */
 function lostData(ours, control, { way }) {
   // A control that fails in a stage has not printed its whole plan.
   const plans = way === "direct" ? [control] : [control, ours];
   const planned = control.error === undefined ? [] : plans.flatMap(plannedLosses);
   const isDoomed = (old) => [old, ...parentsOf(old, ours.before)].some(({ owner }) => planned.includes(owner));
+  const isTracked = (object) => control.stored.some(({ id }) => id === object.id);
   const isOverwritten = ({ serial }) =>
     control.calls.some(({ operation, object }) => operation === "create" && object?.serial === serial);
   return keptData(control)
+    .filter((old) => isTracked(control.objects.find(({ serial }) => serial === old.serial)))
     .filter((old) => !keeps(ours, old) && !isDoomed(old) && !isOverwritten(old))
     .map(({ owner, serial }) => ({ kind: "data", owner, text: `data is lost in ${serial}` }));
 }

@@ -1,7 +1,7 @@
 // Recognizes the differences from Terraform that remain with `exact = true`. docs/reference/known-differences.md lists them.
 import { nameOfCall } from "./owners.mjs";
 
-/** Each gets the outcomes `ours` and `theirs`, the command's `flags`, and the `differences` as sentences. */
+/** Each gets the outcomes `ours` and `theirs`, the commit's `graph`, the command's `flags`, and the `differences` as sentences. */
 const rules = {
   "Terraform reports a cycle": ({ theirs }) => theirs.applies.some(({ error }) => error?.startsWith("Cycle:")),
 
@@ -11,6 +11,13 @@ const rules = {
     const isTargeted = flags.some((flag) => flag.startsWith("-target"));
     return isTargeted && omitted.some((name) => name.endsWith("]")) && there.every((name) => here.includes(name));
   },
+
+  "Terraform leaves a deposed object in a targeted apply": ({ flags, differences }) =>
+    flags.some((flag) => flag.startsWith("-target")) &&
+    differences.some((text) => text.startsWith("only Terraform has deposed")),
+
+  "Terraform drops an order of deletions between two providers": ({ graph, differences }) =>
+    Boolean(graph.inner) && differences.every((text) => /^only Terraform starts delete .* before delete /.test(text)),
 
   "Terraform stores create_before_destroy for fewer objects": ({ differences }) =>
     differences.every((text) => text.startsWith("only landform has create_before_destroy")),

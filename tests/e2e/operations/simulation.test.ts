@@ -32,6 +32,7 @@ const seeds = {
   "a destroyed object would wait for an unrelated decision": 10_005,
   "a creation would wait for every deletion in a first round": 10_023,
   "a namesake is deleted in another scope": 10_069,
+  "a destroyed object needs decisions that are tied": 50_233,
   "a child is lost, as in Terraform, and must be named": 10_082,
 };
 
@@ -58,7 +59,7 @@ async function simulate(...args) {
 
 it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
   const output = await simulate("1-30", ...Object.values(seeds), ...Object.values(namedSeeds));
-  expect(output).toMatch(/^56 histories: \d+ equal, \d\d better, 3 named, 0 staged, 0 broken\.$/m);
+  expect(output).toMatch(/^57 histories: \d+ equal, \d\d better, 3 named, 0 staged, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 

@@ -19,7 +19,7 @@ const skipped: Findings = { ...nothingFound, isSkipped: true };
 
 /** Takes the place of `applyVertex` in an apply that has conditional changes. */
 export function applyScheduled(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
-  return schedule.track(vertex, takeStep(vertex, schedule, run));
+  return schedule.track(vertex, () => takeStep(vertex, schedule, run));
 }
 
 async function takeStep(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {

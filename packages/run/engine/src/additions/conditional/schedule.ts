@@ -1,4 +1,4 @@
-import { type Graph, reachable, type VisitOutcome } from "@landform/dag";
+import type { Graph, VisitOutcome } from "@landform/dag";
 import { type DiagnosticSink, hasErrors, invariant } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../../graph/vertex.js";
@@ -7,9 +7,9 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Executor } from "../../walk/apply/apply-vertex.js";
 import { Decisions } from "./decisions.js";
 import { awaitedSteps, restoringSteps } from "./overtaking-steps.js";
+import { Partners } from "./partners.js";
 import { PostponedDestructions } from "./postponed-destructions.js";
 import { refreshOldObject } from "./refresh-old-object.js";
-import { rehearse } from "./rehearse.js";
 import { WaitingRoom } from "./waiting-room.js";
 
 /** What a step waits for. */
@@ -19,7 +19,7 @@ type Wait =
   /** The same, but decisions need the step's result. If nothing else can go on, only its obstacles must be gone. */
   | { readonly kind: "obstacles"; readonly find: () => readonly ResourceInstanceChange[] }
   /** The rehearsal of the decisions that are tied to its own. */
-  | { readonly kind: "partners"; readonly change: ResourceInstanceChange };
+  | { readonly kind: "partners" };
 
 /**
  * Keeps an apply with conditional changes in the graph's order, which is Terraform's. A step may overtake a postponed destruction
@@ -34,13 +34,12 @@ export class Schedule {
   readonly standIns: ApplyVertex[] = [];
   /** The old objects that still held a value when a step took it. */
   readonly overtaken = new Map<Vertex, readonly ResourceInstanceChange[]>();
-  readonly #graph: Graph<Vertex>;
   readonly #run: ApplyRun;
   readonly #awaited: ReadonlySet<Vertex>;
   readonly #restoring: ReadonlySet<Vertex>;
   readonly #room = new WaitingRoom<Wait>(() => this.#endStall());
-  readonly #finished = new Set<Vertex>();
-  readonly #rehearsed = new Set<ResourceInstanceChange>();
+  readonly #partners: Partners;
+  #isRehearsing = false;
   #hasFailed = false;
 
   /** `diags` gets the diagnostics of the postponed destructions. */
@@ -49,7 +48,6 @@ export class Schedule {
     // Postponed destructions use their providers outside the vertices that count as uses.
     for (const { provider, condition } of plan.changes) if (condition !== undefined) run.providers.retain(provider);
     this.execute = execute;
-    this.#graph = graph;
     this.#run = run;
     this.#awaited = awaitedSteps(graph);
     this.#restoring = restoringSteps(graph);
@@ -65,13 +63,17 @@ export class Schedule {
       context.onEvent?.({ kind: "decided", address: change.address, planned: "replace", outcome: "replace" });
       this.postponed.decide(change, "destroy");
     });
+    this.#partners = new Partners(graph, this.decisions, run);
   }
 
   /** Every step of the walk passes through here. */
-  async track(vertex: Vertex, step: Promise<Findings>): Promise<Findings> {
-    const findings = await this.#room.track(step);
-    if (hasErrors(findings.diagnostics)) this.#hasFailed = true;
-    else if (findings.isSkipped !== true) this.#finished.add(vertex);
+  async track(vertex: Vertex, step: () => Promise<Findings>): Promise<Findings> {
+    this.#partners.begin(vertex);
+    const findings = await this.#room.track(step());
+    const hasFailed = hasErrors(findings.diagnostics);
+    this.#hasFailed ||= hasFailed;
+    this.#partners.end(vertex, !hasFailed && findings.isSkipped !== true);
+    this.#rehearseWhenReady();
     return findings;
   }
 
@@ -119,9 +121,9 @@ export class Schedule {
   }
 
   async waitForPartners(vertex: ApplyVertex): Promise<boolean> {
-    const { change } = vertex;
-    const isFree = this.#rehearsed.has(change) || !this.decisions.ties.hasPartners(change);
-    return isFree || !this.decisions.isOpen(change) || this.#room.wait(vertex, { kind: "partners", change });
+    if (!this.#partners.hold(vertex)) return true;
+    this.#rehearseWhenReady();
+    return this.#room.wait(vertex, { kind: "partners" });
   }
 
   close(): Promise<void> {
@@ -152,26 +154,30 @@ export class Schedule {
     if (unblocked.length > 0) return;
     // After a failure, some decisions can never be made, and that is no reason to destroy an object.
     if (this.#hasFailed) return this.#room.skipAll();
-    if (await this.#decidePartners()) return;
+    if (await this.#decidePartners(true)) return;
     if (this.decisions.confirm([...blocked.values()].flat())) return;
     const hasConfirmed = this.decisions.confirm([...this.decisions.replacements]);
     invariant(hasConfirmed, "an apply whose replacements are all certain follows the graph");
   }
 
-  async #decidePartners(): Promise<boolean> {
-    const waiting = this.#room.waiting.flatMap(([vertex, wait]) =>
-      wait.kind === "partners" ? [{ vertex, ...wait }] : [],
-    );
-    if (waiting.length === 0) return false;
-    const group = this.decisions.ties.withPartners(waiting.map(({ change }) => change));
-    const ends = this.#graph.vertices.filter(
-      (vertex) => vertex.kind === "apply" && group.has(vertex.change) && this.decisions.isOpen(vertex.change),
-    );
-    const ahead = [...reachable(this.#graph, ends, "dependencies")].filter((vertex) => !this.#finished.has(vertex));
-    this.decisions.confirm(await rehearse(this.#graph, new Set(ahead), this.decisions, this.#run));
-    for (const change of group) this.#rehearsed.add(change);
-    for (const { vertex } of waiting) this.#room.release(vertex);
-    return true;
+  /** A destroyed object may need the partners, so they do not wait until unrelated work has ended. */
+  #rehearseWhenReady(): void {
+    if (this.#isRehearsing || this.#hasFailed || !this.#partners.mayBeReady) return;
+    this.#isRehearsing = true;
+    const attempt = async (): Promise<void> => {
+      // By the next turn of the event loop, the walk has started every step that it can.
+      await new Promise((resolve) => setImmediate(resolve));
+      if (!this.#hasFailed) await this.#decidePartners(false);
+      this.#isRehearsing = false;
+      this.#rehearseWhenReady();
+    };
+    void this.#room.track(attempt());
+  }
+
+  async #decidePartners(hasStalled: boolean): Promise<boolean> {
+    const decided = await this.#partners.decide(hasStalled);
+    for (const vertex of decided) this.#room.release(vertex);
+    return decided.length > 0;
   }
 
   async #destroy(vertex: DestroyVertex, diags: DiagnosticSink): Promise<VisitOutcome> {

@@ -38,3 +38,10 @@ describe.each([1, 2])("providers that are configured from a resource with %d ins
     expect(log).toEqual(["update cluster", "destroy release", "destroy space"]);
   });
 });
+
+it("changes an instance that no provider needs after the destruction, as Terraform does", async () => {
+  const clusters = (value) =>
+    object("cluster", "count = 2", `value = ${value}`).replace('= "cluster"', "= count.index") + provider("a");
+  const log = await changes(clusters(1) + object("space", "provider = test.a"), clusters(2));
+  expect(log).toEqual(["update 0", "destroy space", "update 1"]);
+});

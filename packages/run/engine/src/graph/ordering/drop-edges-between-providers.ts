@@ -13,8 +13,21 @@ export function dropEdgesBetweenProviders(draft: GraphDraft<Vertex>, { plan }: A
   if (plan.mode === "destroy") return;
   const kinds = Array.from(draft.vertices(), ({ kind }) => kind);
   if (!kinds.includes("destroy") || kinds.indexOf("provider") === kinds.lastIndexOf("provider")) return;
-  for (const cycle of findCycles(draft.finish()))
-    breakCycle(draft, new Set(cycle), (vertex, waitsFor) => (isBetweenProviders(vertex, waitsFor) ? 0 : undefined));
+  for (const cycle of findCycles(draft.finish())) {
+    const members = new Set(cycle);
+    keepOrderOutside(members, draft);
+    breakCycle(draft, members, (vertex, waitsFor) => (isBetweenProviders(vertex, waitsFor) ? 0 : undefined));
+  }
+}
+
+/** A barrier waits on behalf of all instances of a block. Those that are not part of the cycle get its edges themselves. */
+function keepOrderOutside(cycle: ReadonlySet<Vertex>, draft: GraphDraft<Vertex>): void {
+  for (const vertex of [...draft.vertices()].filter((each) => !cycle.has(each))) {
+    const barriers = [...draft.dependenciesOf(vertex)].filter((each) => each.kind === "barrier" && cycle.has(each));
+    for (const barrier of barriers)
+      for (const waitsFor of draft.dependenciesOf(barrier))
+        if (isBetweenProviders(barrier, waitsFor)) draft.connect({ vertex, waitsFor });
+  }
 }
 
 function isBetweenProviders(vertex: Vertex, waitsFor: Vertex): boolean {
