@@ -68,7 +68,7 @@ describe("copies of secrets in messages", () => {
   it.each([
     ["a provider's error", 'resource "time_static" "t" { rfc3339 = sensitive("hunter3") }'],
     ["a data source's error", 'data "local_file" "f" { filename = sensitive("hunter3") }'],
-    ["a function's error", "locals { n = tonumber(terraform_data.a.output) }"],
+    ["a function's error", 'output "n" { value = tonumber(terraform_data.a.output) }'],
     [
       "a condition",
       'check "c" {\n assert {\n condition = terraform_data.a.output == ""\n error_message = terraform_data.a.output\n}\n}',
