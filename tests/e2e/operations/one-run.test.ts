@@ -148,6 +148,7 @@ const cases = [
     options: {
       rounds: true,
       allowDeferral: true,
+      followsRound: true,
       parallelism: 1,
       limits: [{ pattern: "terraform_data", parallelism: 1 }],
     },

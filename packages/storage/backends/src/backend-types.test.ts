@@ -59,8 +59,8 @@ describe("arguments of backends", () => {
     { name: "consul", given: {}, want: ['"path": required field is not set'] },
     {
       name: "consul",
-      given: { path: "p", address: "unix:///s" },
-      want: ["the address of Consul must be HOST:PORT, or an HTTP or HTTPS URL"],
+      given: { path: "p", address: "ftp://s" },
+      want: ["the address of Consul must be HOST:PORT, unix://PATH, or an HTTP or HTTPS URL"],
     },
     { name: "oss", given: {}, want: ['"bucket": required field is not set'] },
     { name: "oci", given: {}, want: ["no such type"] },
