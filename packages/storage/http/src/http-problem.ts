@@ -25,7 +25,7 @@ export type ConnectionFailure =
   | "wrongCertificateName";
 
 /** The code of an error whose cause is a timeout during a TLS handshake. */
-export const stalledHandshakeCode = "LANDFORM_STALLED_HANDSHAKE";
+export const stalledHandshakeCode = "ERR_STALLED_HANDSHAKE";
 
 /** Follows the message of such a timeout. */
 export const handshakeAdvice = "(if a firewall drops large TLS hellos, set GODEBUG=tlsmlkem=0)";
