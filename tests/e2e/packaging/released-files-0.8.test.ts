@@ -3,17 +3,10 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { haveTerraform } from "../../support/sandbox.js";
-import { copyOf } from "./stored-copy.js";
-
-/** Copies expire, so these commands run a day after the release has made them. */
-function onDayAfterCopies() {
-  const offsetMs = Date.parse("2027-01-04T00:00:00Z") - Date.now();
-  const script = `const { now } = Date; Date.now = () => now() + ${offsetMs};`;
-  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(script)}` };
-}
+import { clockAt, copyOf, membersOfComparison } from "./stored-copy.js";
 
 it("keeps the first of a released series of copies beyond the five newest, and restores it", async () => {
-  const { run, read, directory } = copyOf("copy-series", onDayAfterCopies());
+  const { run, read, directory } = copyOf("copy-series", clockAt("2027-01-04T00:00:00Z"));
   const ids = () => JSON.parse(read("terraform.tfstate")).resources.map(({ instances }) => instances[0].attributes.id);
   const before = ids();
 
@@ -60,17 +53,9 @@ it("applies a released plan of a stage that reads dev's network, and lists the s
   expect(await run("-root=app@pr-12 output -raw topic")).toBe("pr-12:dev:2");
 });
 
-/** These members hold wording, times or versions. */
-const varying = ["cure", "reason", "text", "tool", "dialect", "usual_dialect"];
-
 it.skipIf(!haveTerraform)("keeps the members of compare -json (needs terraform)", async () => {
   const { run, read, git, directory } = copyOf("compare");
   git("init -q");
-  const released = JSON.parse(read("report.json"), (key, value) => {
-    if (key === "seconds") return { other: expect.any(Number), landform: expect.any(Number) };
-    if (key === "format_version") return expect.stringMatching(/^1\./);
-    return varying.includes(key) ? expect.any(String) : value;
-  });
   const [report] = (await run(`compare -json -all -with=${path.join(directory, "wrapper")}`, 1)).split("\n");
-  expect(JSON.parse(report)).toMatchObject(released);
+  expect(JSON.parse(report)).toMatchObject(membersOfComparison(read("report.json")));
 });

@@ -1,50 +1,23 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { chmodSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { SMTPServer } from "smtp-server";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { startPostgres } from "../../../packages/apps/server/src/dev/private-postgres.js";
 import { havePostgres } from "../../kit/servers/postgres.mjs";
 import { RunServer, resource, until } from "../../support/run-server.js";
-import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
+import { sandbox } from "../../support/sandbox.js";
 import { copyOf, stored } from "./stored-copy.js";
+import { approve, endRestore, restore } from "./stored-server.js";
 
 /** A `server -dev` that has started on a stored database. */
 async function restoredServer(name: string, server = new RunServer()): Promise<RunServer> {
   onTestFinished(() => server.remove());
   await restore(name, server);
   return server;
-}
-
-async function restore(name: string, server: RunServer): Promise<void> {
-  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
-  const file = (each: string) => path.join(server.directory, each);
-  for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
-  writeFileSync(file("database-password"), "password");
-  const postgres = await startPostgres(file("postgres"), "password", process.env);
-  try {
-    const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
-    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
-    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
-  } finally {
-    await postgres.stop();
-  }
-  await server.start();
-  expect(server.token).toBe(readFileSync(path.join(stored, name, "token"), "utf8").trim());
-}
-
-/** Approve a run that waits, and resolve to the ID of its next round. */
-async function approve(server: RunServer, id: string): Promise<string> {
-  expect(await server.settled(id), await server.log(id, "plan")).toMatchObject({ status: "planned" });
-  await server.api("POST", `/runs/${id}/actions/apply`, {});
-  const run = await server.settled(id);
-  expect(run, await server.log(id, "apply")).toMatchObject({ status: "applied" });
-  return run["next-round-run-id"];
 }
 
 it.skipIf(!havePostgres)("continues with a released server's database (needs PostgreSQL)", async () => {
@@ -243,12 +216,8 @@ describe.skipIf(!havePostgres)("the database of release 0.8.0 (needs PostgreSQL)
 
   beforeAll(async () => {
     await restore("server-0.8", server);
-    // Loading the dump into another cluster is a restore, which holds the workspaces.
     expect(await metrics()).toMatch(/^landform_restored_workspaces 9$/m);
-    execFileSync(landform, ["server", "-end-restore"], {
-      env: cleanEnvironment(server.readEnvironment("server.env")),
-      stdio: "pipe",
-    });
+    endRestore(server);
   });
   afterAll(() => server.remove());
 

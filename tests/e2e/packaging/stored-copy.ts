@@ -22,3 +22,22 @@ export function copyOf(name: string, env = {}) {
   };
   return { ...box, run, git };
 }
+
+/** The variables that set a command's clock. Copies of a state expire, so their tests run soon after they were made. */
+export function clockAt(time: string) {
+  const offsetMs = Date.parse(time) - Date.now();
+  const script = `const { now } = Date; Date.now = () => now() + ${offsetMs};`;
+  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(script)}` };
+}
+
+/** These members hold wording or versions. */
+const varying = ["cure", "reason", "text", "tool", "dialect", "usual_dialect"];
+
+/** What `compare -json` must still print of a stored report, for `toMatchObject`. */
+export function membersOfComparison(report: string) {
+  return JSON.parse(report, (key, value) => {
+    if (key === "seconds") return { other: expect.any(Number), landform: expect.any(Number) };
+    if (key === "format_version") return expect.stringMatching(/^1\./);
+    return varying.includes(key) ? expect.any(String) : value;
+  });
+}

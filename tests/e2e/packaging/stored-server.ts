@@ -1,0 +1,45 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { gunzipSync } from "node:zlib";
+import { expect } from "vitest";
+import { startPostgres } from "../../../packages/apps/server/src/dev/private-postgres.js";
+import type { RunServer } from "../../support/run-server.js";
+import { cleanEnvironment, landform } from "../../support/sandbox.js";
+import { stored } from "./stored-copy.js";
+
+/** Start `server` on a stored database. */
+export async function restore(name: string, server: RunServer): Promise<void> {
+  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
+  const file = (each: string) => path.join(server.directory, each);
+  for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
+  writeFileSync(file("database-password"), "password");
+  const postgres = await startPostgres(file("postgres"), "password", process.env);
+  try {
+    const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
+    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
+    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
+  } finally {
+    await postgres.stop();
+  }
+  await server.start();
+  expect(server.token).toBe(readFileSync(path.join(stored, name, "token"), "utf8").trim());
+}
+
+/** Loading a dump into another cluster is a restore, which holds the workspaces until this is called. */
+export function endRestore(server: RunServer): void {
+  execFileSync(landform, ["server", "-end-restore"], {
+    env: cleanEnvironment(server.readEnvironment("server.env")),
+    stdio: "pipe",
+  });
+}
+
+/** Approve a run that waits, and resolve to the ID of its next round. */
+export async function approve(server: RunServer, id: string): Promise<string> {
+  expect(await server.settled(id), await server.log(id, "plan")).toMatchObject({ status: "planned" });
+  await server.api("POST", `/runs/${id}/actions/apply`, {});
+  const run = await server.settled(id);
+  expect(run, await server.log(id, "apply")).toMatchObject({ status: "applied" });
+  return run["next-round-run-id"];
+}

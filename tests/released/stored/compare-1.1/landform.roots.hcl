@@ -1,0 +1,5 @@
+root "previews" {
+  for_each  = ["dev"]
+  on_demand = { "pr-*" = "dev" }
+  workspace = each.key
+}

@@ -1,0 +1,1 @@
+dialect = "terraform-1.5.7"

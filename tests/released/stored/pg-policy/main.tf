@@ -1,0 +1,4 @@
+terraform {
+  backend "pg" {}
+}
+resource "terraform_data" "db" {}

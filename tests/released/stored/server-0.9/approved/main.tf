@@ -1,0 +1,6 @@
+variable "size" { default = "default" }
+variable "region" { default = "default" }
+variable "zone" { default = "default" }
+resource "terraform_data" "app" { triggers_replace = timestamp() }
+output "seen" { value = "approved ${var.size}" }
+output "planned_at" { value = plantimestamp() }
