@@ -5,8 +5,8 @@ import path from "node:path";
 import { cacheDirectory } from "./cache-directory.mjs";
 import { runNpm } from "./run-npm.mjs";
 
-/** Version 0.8.0, for a clone that has no tag of a release. */
-const untaggedRelease = "84d219e5";
+/** Version 0.9.0, for a clone that has no tag of a release. */
+const untaggedRelease = "31c8cb61";
 
 /** The tag or the commit of the newest release before the commit that is checked out in `root`. */
 export function lastRelease(root) {
@@ -14,17 +14,21 @@ export function lastRelease(root) {
   return tag.status === 0 ? String(tag.stdout).trim() : untaggedRelease;
 }
 
+/** The full ID of the commit that a tag, a branch or a short ID names. */
+export function commitOf(root, revision) {
+  return execFileSync("git", ["rev-parse", "--verify", `${revision}^{commit}`], { cwd: root, encoding: "utf8" }).trim();
+}
+
 /** Returns the `bin/landform` of any commit. It is built once, and kept with its source in the cache directory. */
 export function buildRelease(root, release = lastRelease(root)) {
-  const git = (...argv) => execFileSync("git", argv, { cwd: root, encoding: "utf8" }).trim();
-  const commit = git("rev-parse", "--verify", `${release}^{commit}`);
+  const commit = commitOf(root, release);
   const directory = cacheDirectory(`release-${commit}`);
   // The code cache is the last thing that a build writes.
   if (!existsSync(path.join(directory, "dist", "code-cache"))) {
     console.error(`Building the release ${release} in ${directory}`);
     rmSync(directory, { recursive: true, force: true });
     mkdirSync(directory, { recursive: true });
-    git("archive", `--output=${path.join(directory, "source.tar")}`, commit);
+    execFileSync("git", ["archive", `--output=${path.join(directory, "source.tar")}`, commit], { cwd: root });
     execFileSync("tar", ["-xf", "source.tar"], { cwd: directory });
     runNpm(["ci", "--no-audit"], directory);
     for (const name of ["source.tar", "node_modules"]) rmSync(path.join(directory, name), { recursive: true });

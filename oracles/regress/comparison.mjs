@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { removeDirectory } from "../../tests/kit/directories.mjs";
 import { createRandom } from "../../tests/kit/random.mjs";
-import { intendedDifferences } from "./intended-differences.mjs";
+import { intendedDifferencesFrom } from "./intended-differences.mjs";
 import { findWorse, hasParted, isConfirmed, isDelay, isIntended } from "./judge.mjs";
 import { LastStepPlayed, Session } from "./session.mjs";
 
@@ -28,6 +28,7 @@ const mostRepeats = 2;
  */
 export async function startComparison(family, { runners, workDirectory, keepsAll, stepLimit, deadline }) {
   const plays = await Promise.all(runners.map((runner) => family.start(runner)));
+  const intendedDifferences = intendedDifferencesFrom(runners[1].commit);
 
   async function playBoth(seed, directory, isAtLimit) {
     const isOver = (count) => isAtLimit(count) || haveParted(sessions);

@@ -5,6 +5,7 @@
  * @property {"warning" | "wait" | "failure" | "loss"} kind A wrong result counts as a loss.
  * @property {string} summary
  * @property {string} detail
+ * @property {import("./server/decisions.mjs").Decision[]} [decisions] For a wait of the server, what its model has noted.
  *
  * @typedef {{ name: string, seconds: number, harms: Harm[] }} Step
  */
@@ -58,9 +59,16 @@ export function isConfirmed(finding, repeats) {
   return isWorseAgain && !isOnOldSide;
 }
 
-/** Whether an entry of `differences` covers a result of `findWorse`. */
+/**
+ * Whether an entry of `differences` covers a result of `findWorse`.
+ * The server's own explanation does not excuse its wait: the model must have noted the entry's decision too.
+ */
 export function isIntended(finding, family, differences) {
-  return differences.some((each) => each.family === family && each.pattern.test(formatFinding(finding)));
+  const { kind, decisions = [] } = finding;
+  const needsDecision = family === "server" && kind === "wait";
+  return differences
+    .filter((each) => each.family === family && each.pattern.test(formatFinding(finding)))
+    .some(({ decision }) => !needsDecision || decisions.includes(decision));
 }
 
 export function isDelay({ summary }) {

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { buildRelease, lastRelease } from "../../scripts/build-release.mjs";
+import { buildRelease, commitOf, lastRelease } from "../../scripts/build-release.mjs";
 import { sharedInputs, stampedPackages } from "../../scripts/dev/sources.mjs";
 import { clients, createLandformClient } from "../../tests/kit/deployment/clients.mjs";
 import { isOnPath } from "../../tests/kit/servers/loopback.mjs";
@@ -15,6 +15,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
  * @property {string} name
  * @property {typeof clients.terraform} run
  * @property {string} [installation] The built clone. Terraform has none, and neither has the source with LANDFORM_DEV.
+ * @property {string} [commit] The full ID, unless the runner is the source or Terraform.
  * @property {string} [program] The executable of landform.
  */
 
@@ -33,9 +34,10 @@ export function createRunner(name) {
     execFileSync(process.execPath, [program, "version"], { stdio: ["ignore", "ignore", "inherit"] });
     return { name, program, run: createLandformClient({ LANDFORM_DEV: "1" }) };
   }
-  const program = name === "source" ? buildSource() : buildRelease(root, name);
+  const commit = name === "source" ? undefined : commitOf(root, name);
+  const program = commit === undefined ? buildSource() : buildRelease(root, name);
   const installation = path.resolve(program, "../..");
-  return { name, program, installation, run: createLandformClient({ LANDFORM: program }) };
+  return { name, commit, program, installation, run: createLandformClient({ LANDFORM: program }) };
 }
 
 function buildSource() {

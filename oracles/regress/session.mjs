@@ -84,8 +84,8 @@ export class Session {
   }
 
   /** Add a harm to the last step. */
-  report(kind, summary, detail = "") {
-    this.steps.at(-1).harms.push({ kind, summary, detail });
+  report(kind, summary, detail = "", { decisions } = {}) {
+    this.steps.at(-1).harms.push({ kind, summary, detail, decisions });
     this.note(`Outcome: ${kind}: ${summary} ${detail}`);
   }
 }

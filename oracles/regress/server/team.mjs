@@ -10,9 +10,11 @@ const targetsOf = ({ name, formerName }) =>
 export class Team {
   objects = [];
   #serial = 0;
+  /** The files that a run of the API gets. */
+  #newestUpload;
 
   constructor(session, random, workspace) {
-    Object.assign(this, { session, random, workspace });
+    Object.assign(this, { session, random, workspace, decisions: workspace.decisions });
     this.usesTerraform = random.chance(0.15);
     /** Whether its pipeline has `plan -out` and `apply FILE`. */
     this.savesPlans = random.chance(0.4);
@@ -28,7 +30,7 @@ export class Team {
       this.session.note(`Action: ${name}`);
       await actions[name](this, random);
       if (done < actionsInHistory && random.chance(0.3)) continue;
-      await (random.chance(0.85) ? workspace.trigger() : workspace.queueRun());
+      await (random.chance(0.85) ? workspace.trigger() : workspace.queueRun(this.#newestUpload));
     }
   }
 
@@ -38,9 +40,28 @@ export class Team {
     return this.session.run(args, { byTerraform: this.usesTerraform });
   }
 
+  plan(...flags) {
+    this.decisions.notePlan(this.#request(flags));
+    return this.run("plan", ...flags);
+  }
+
   async apply(...flags) {
-    if (!this.savesPlans) return this.run("apply", "-auto-approve", ...flags);
-    return (await this.run("plan", "-out=../saved", ...flags)) && this.run("apply", "../saved");
+    const request = this.#request(flags);
+    if (!this.savesPlans) this.decisions.notePlan(request);
+    else if (!(await this.plan("-out=../saved", ...flags))) return false;
+    const hasSucceeded = await this.run("apply", ...(this.savesPlans ? ["../saved"] : ["-auto-approve", ...flags]));
+    this.#newestUpload = request.files;
+    this.decisions.noteApply(request, { hasFailed: !hasSucceeded });
+    return hasSucceeded;
+  }
+
+  /** An apply without changes asks no question, and so counts as a whole apply. */
+  async decline() {
+    const request = this.#request([]);
+    this.decisions.notePlan(request);
+    if (await this.run("apply")) this.decisions.noteApply(request, { hasFailed: false });
+    else this.decisions.noteDeclinedPlan();
+    this.#newestUpload = request.files;
   }
 
   add() {
@@ -75,6 +96,10 @@ export class Team {
     ])();
   }
 
+  #request(flags) {
+    return { files: JSON.stringify(codeOf(this.objects, this.session.home)), flags };
+  }
+
   #newName() {
     return `item${++this.#serial}`;
   }
@@ -88,7 +113,7 @@ const actions = {
   async "plan an edit, and do not apply it"(team, random) {
     const before = structuredClone(team.objects);
     team.edit();
-    await team.run(...random.pick([["plan"], ["plan", "-out=../saved"], ["apply"]]));
+    await random.pick([() => team.plan(), () => team.plan("-out=../saved"), () => team.decline()])();
     if (random.chance(0.5)) team.objects = before;
   },
   async "apply an edit with a target"(team) {
@@ -116,15 +141,15 @@ const actions = {
     else await team.apply();
   },
   async "edit the state"(team, random) {
-    await random.pick(stateEdits)(team);
-    await random.pick([() => team.apply(), () => team.run("plan"), () => {}])();
+    if (await random.pick(stateEdits)(team)) team.decisions.noteStateEdit();
+    await random.pick([() => team.apply(), () => team.plan(), () => {}])();
   },
   async "change a variable"(team, random) {
     const tier = String(1 + random.below(9));
     if (random.chance(0.3)) return team.apply(`-var=tier=${tier}`);
     await team.workspace.setVariable("tier", tier);
     const leave = () => team.workspace.expectChangesOf(team.objects.filter(({ followsTier }) => followsTier));
-    return random.pick([() => team.apply(), () => team.run("apply"), leave])();
+    return random.pick([() => team.apply(), () => team.decline(), leave])();
   },
   async destroy(team, random) {
     await team.apply("-destroy", ...(random.chance(0.5) ? targetsOf(team.pick()) : []));

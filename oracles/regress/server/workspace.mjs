@@ -3,11 +3,13 @@ import { appendFileSync } from "node:fs";
 import path from "node:path";
 import { organization, smallConfiguration, until } from "../../../tests/kit/deployment/deployment.mjs";
 import { patienceMs } from "../session.mjs";
+import { Decisions } from "./decisions.mjs";
 
 const link = (id) => ({ data: { id } });
 let created = 0;
 
 export class Workspace {
+  decisions = new Decisions();
   #generation = 0;
   #variableId;
   #requested = new Set();
@@ -38,6 +40,7 @@ export class Workspace {
     const route = `/workspaces/${this.id}/vars`;
     if (this.#variableId) await deployment.request(`/api/v2${route}/${this.#variableId}`, { method: "DELETE" });
     this.#variableId = (await deployment.api(route, { attributes: { key, value, category: "terraform" } })).id;
+    this.decisions.value = value;
   }
 
   /** A person has asked for changes of these objects and has left them undone, so the next unattended apply may make them. */
@@ -46,19 +49,26 @@ export class Workspace {
   }
 
   /** Another team applies the upstream workspace, whose output changes. */
-  trigger() {
+  async trigger() {
     const generation = ++this.#generation;
     this.session.write({ "../upstream": String(generation) });
-    return this.#watch("trigger", () => this.deployment.queueRun(this.upstream, { generation }));
+    const run = await this.#watch("trigger", () => this.deployment.queueRun(this.upstream, { generation }));
+    if (run?.ended_at) this.decisions.noteApplyOfApprovedInputs({ hasFailed: run.status === "errored" });
   }
 
-  /** A script asks for a run, and names no files. */
-  queueRun() {
+  /** A script asks for a run, and names no files. It gets those of the newest upload. */
+  async queueRun(files) {
     const data = { attributes: { "auto-apply": true }, relationships: { workspace: link(this.id) } };
-    return this.#watch("run of the API", () => this.deployment.api("/runs", data));
+    const run = await this.#watch("run of the API", () => this.deployment.api("/runs", data));
+    const request = { files, flags: [] };
+    if (run?.ended_at) this.decisions.noteApply(request, { hasFailed: run.status === "errored" });
+    else this.decisions.notePlan(request);
   }
 
-  /** An unattended run should end by itself, and change only the object that reads the upstream output, and those expected. */
+  /**
+   * An unattended run should end by itself, and change only the object that reads the upstream output, and those expected.
+   * Resolves to the run as it was when it ended or began to wait. One that waits is then discarded.
+   */
   async #watch(name, start) {
     const { deployment, session } = this;
     const before = await this.#objects();
@@ -71,14 +81,18 @@ export class Workspace {
     if (run === undefined) session.report("wait", "starts no run");
     else if (run.status === "errored") session.report("failure", "fails");
     else if (run.ended_at === null) {
-      session.report("wait", "waits for a person", run.hold_reason ?? "");
+      const decisions = this.decisions.list();
+      session.note(`People have decided: ${decisions.join(", ") || "nothing"}`);
+      session.report("wait", "waits for a person", run.hold_reason ?? "", { decisions });
       await deployment.request(`/api/v2/runs/${run.id}/actions/discard`, { method: "POST", body: "{}" });
+      this.decisions.noteDeclinedPlan();
       await this.#settledRun(earlier);
     }
     const unexpected = (objects) => objects.filter((object) => !this.#requested.has(object.name));
     for (const change of changesBetween(unexpected(before), unexpected(await this.#objects())))
       session.report("loss", change);
     if (run?.status === "applied") this.#requested.clear();
+    return run;
   }
 
   /** The run after the `earlier` ones, once nothing works in this workspace or upstream. */

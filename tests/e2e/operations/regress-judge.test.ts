@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { intendedDifferencesFrom } from "../../../oracles/regress/intended-differences.mjs";
 import { findWorse, formatFinding, isConfirmed, isIntended } from "../../../oracles/regress/judge.mjs";
+import { Decisions } from "../../../oracles/regress/server/decisions.mjs";
 
 /** Each step is a list of harms, such as "loss:db". */
 const stepsOf = (steps, seconds = 1) =>
@@ -64,13 +66,61 @@ describe("isConfirmed", () => {
 });
 
 describe("isIntended", () => {
-  const differences = [{ family: "server", pattern: /^wait: .*\(imported\)$/, reason: "The state was edited." }];
+  const differences = [
+    { family: "server", decision: "state edit", pattern: /^wait: .*\(imported\)$/ },
+    { family: "server", pattern: /^wait: .*\(busy\)$/ },
+    { family: "environments", pattern: /^wait: .*\(building\)$/ },
+  ];
 
   it.each([
-    { family: "server", harm: "wait:waits:imported", want: true },
-    { family: "server", harm: "wait:waits:targeted", want: false },
-    { family: "postgresql", harm: "wait:waits:imported", want: false },
-  ])("$harm in $family", ({ family, harm, want }) => {
-    expect(isIntended(compare([[harm]], [[]])[0], family, differences)).toBe(want);
+    { family: "server", harm: "wait:waits:imported", decisions: ["state edit"], want: true },
+    { family: "server", harm: "wait:waits:imported", decisions: [], want: false },
+    { family: "server", harm: "wait:waits:imported", decisions: ["destroy"], want: false },
+    { family: "server", harm: "wait:waits:targeted", decisions: ["state edit"], want: false },
+    { family: "server", harm: "wait:waits:busy", decisions: undefined, want: false },
+    { family: "postgresql", harm: "wait:waits:imported", decisions: ["state edit"], want: false },
+    { family: "environments", harm: "wait:waits:building", decisions: undefined, want: true },
+  ])("$harm in $family, after $decisions", ({ family, harm, decisions, want }) => {
+    const [finding] = compare([[harm]], [[]]);
+    expect(isIntended({ ...finding, decisions }, family, differences)).toBe(want);
+  });
+
+  it.each([
+    { side: "another commit", commit: "68e35d7e".padEnd(40, "0") },
+    { side: "Terraform", commit: undefined },
+  ])("has no intended difference from $side", ({ commit }) => {
+    expect(intendedDifferencesFrom(commit)).toEqual([]);
+  });
+});
+
+describe("the server's model of decisions", () => {
+  const apply =
+    (files, ...flags) =>
+    (model) =>
+      model.noteApply({ files, flags }, { hasFailed: false });
+  const fail = (files) => (model) => model.noteApply({ files, flags: [] }, { hasFailed: true });
+  const plan = (files) => (model) => model.notePlan({ files, flags: [] });
+  const set = (value) => (model) => Object.assign(model, { value });
+  const editState = (model) => model.noteStateEdit();
+  const decline = (model) => model.noteDeclinedPlan();
+
+  it.each([
+    { name: "a whole apply", steps: [apply("new")], want: [] },
+    { name: "a declined edit", steps: [plan("new"), decline], want: [] },
+    { name: "a state edit", steps: [editState], want: ["state edit"] },
+    { name: "a state edit, and a whole apply", steps: [editState, apply("old")], want: [] },
+    { name: "a destroy", steps: [apply("old", "-destroy")], want: ["destroy"] },
+    { name: "a target with the same files", steps: [apply("old", "-target=a.b")], want: [] },
+    { name: "a target with other files", steps: [apply("new", "-target=a.b")], want: ["other inputs"] },
+    { name: "a refresh with other values", steps: [apply("old", "-refresh-only", "-var=a=1")], want: ["other inputs"] },
+    { name: "a failure, and the same plan", steps: [fail("new"), plan("new")], want: [] },
+    { name: "a failure, and a revert's plan", steps: [fail("new"), plan("old")], want: ["plan after failure"] },
+    { name: "a new value", steps: [set("2")], want: [] },
+    { name: "a declined value", steps: [set("2"), decline], want: ["declined variable"] },
+    { name: "a declined value, and another", steps: [set("2"), decline, set("3")], want: [] },
+  ])("$name", ({ steps, want }) => {
+    const model = new Decisions();
+    for (const step of [apply("old"), ...steps]) step(model);
+    expect(model.list()).toEqual(want);
   });
 });
