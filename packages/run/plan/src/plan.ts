@@ -44,7 +44,8 @@ export interface Plan {
   readonly mayFollowRound?: boolean;
   /**
    * Where provider configurations work, by `formatAbsProviderConfig`, if several of them change objects of one type. Each
-   * value of a setting, such as `region`, is replaced by a number: two numbers are equal if the values are.
+   * value of a setting, such as `region`, is replaced by a number: two numbers are equal if the values are. So is
+   * the answer to whether a kind of setting is set, such as `has region`. A missing entry proves nothing.
    */
   readonly providerPlaces?: ReadonlyMap<string, ReadonlyMap<string, number>>;
   /** Of a saved plan: the names of the policies that read an unknown value, which must also check its apply. */

@@ -27,6 +27,10 @@ test.for([
   [{ id: "arn:aws:elb:eu:1:targetgroup/web/9f", name: "web", vpc_id: "vpc-1" }, ["name"]],
   [{ id: "/app/db", arn: "arn:aws:ssm:eu:1:parameter/app/db", name: "/app/db", value: "eu", note: "app" }, ["name"]],
   [{ id: "web", name: "web", region: "eu" }, ["name in region"]],
+  [
+    { id: "Z1_www.test_A_blue", name: "www.test", zone_id: "Z1", type: "A", set_identifier: "blue" },
+    ["name in set_identifier in zone_id"],
+  ],
   [{ id: "logs", bucket: "logs", acl: "private" }, ["bucket"]],
   [{ id: "shop", identifier: "shop", username: "shop" }, ["identifier", "username"]],
   [{ id: "i-1", ami: "ami-1" }, []],

@@ -1,5 +1,5 @@
-// No schema says which argument is unique, or where. A needless wait costs time, and a missing one can lose the object, so
-// every doubt counts as "the same name, in the same place".
+// No schema says which argument is unique, or where. A needless wait can be an outage, but a missing one can lose the
+// object, so every doubt counts as "the same name, in the same place".
 
 import { formatPath, type Path, pathsEqual, type Value } from "@landform/cty";
 import type { BlockSchema } from "@landform/schema";
@@ -8,10 +8,19 @@ import { type ArgumentText, argumentTexts, delimited, identifiersOf, isInId, nam
 const ownNames = [".name", ".metadata[0].name", ".filename"];
 
 /** An ID often omits these, or has a text that another argument has too. */
-const placeArguments = [".namespace", ".metadata[0].namespace", ".region", ".project", ".database", ".cluster"];
+const placeArguments = [
+  ".namespace",
+  ".metadata[0].namespace",
+  ".region",
+  ".project",
+  ".database",
+  ".cluster",
+  ".zone_id",
+  ".set_identifier",
+];
 
 /** Beside a generated ID, only these show that a name belongs to another parent. */
-const parentArgument = /^\.(?:parent|(?:parent|vpc|zone|project|account|api|rest_api|user_pool|realm)_id)$/;
+const parentArgument = /^\.(?:parent|(?:parent|vpc|project|account|api|rest_api|user_pool|realm)_id)$/;
 
 /** The partition, service, region and account. */
 const arnPrefix = /^arn:(?:[^:]*:){4}/;
