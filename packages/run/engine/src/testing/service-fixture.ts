@@ -17,6 +17,13 @@ export class Service extends TestCloud {
   onCall: (call: string) => void = () => {};
   /** A read waits for the result. */
   onRead: (label: string) => Promise<void> | void = () => {};
+  #seconds = 0;
+
+  /** In milliseconds. No two calls give the same second. */
+  now(): number {
+    this.#seconds += 1;
+    return this.#seconds * 1000;
+  }
 
   override does(what: string): boolean {
     const fails = super.does(what);
@@ -121,7 +128,11 @@ async function contextAt(source: Files | string, version: string, service: Servi
   const provider = createProvider(
     defineProvider({ name: "svc", version: "1.0.0", schema, configure: () => service, resources: [item] }),
   );
-  return { ...context, providers: { get: (address) => context.providers.get(address) ?? provider } };
+  return {
+    ...context,
+    functionAccess: { now: () => service.now() },
+    providers: { get: (address) => context.providers.get(address) ?? provider },
+  };
 }
 
 async function run(

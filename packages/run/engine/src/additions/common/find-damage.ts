@@ -6,6 +6,7 @@ import { planChange } from "../../resource/plan-change.js";
 import { readStored } from "../../resource/read-stored.js";
 import { declaredInstance } from "../../walk/apply/apply-instance.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { isLeftByUpdate } from "./left-by-update.js";
 import { unmarked } from "./object-names.js";
 import { readRemote } from "./read-remote.js";
 
@@ -39,15 +40,18 @@ export async function findDamage(step: ObjectToRead, run: ApplyRun): Promise<Rea
   if (instance === undefined || rawEquals(present, unmarked(planned))) return intact;
   return instance.block.limiter.run(async () => {
     if (run.isStopping()) return { kind: "unread" };
+    const recorded = (await readStored(instance, stored, ignored))?.value ?? planned;
     const unexpected = step.mayBeAsBefore
       ? differences(present, before).filter((name) => isEqualIn(name, present, planned) !== true)
-      : [planned, (await readStored(instance, stored, ignored))?.value ?? planned].flatMap((each) =>
-          differences(present, each),
-        );
+      : [planned, recorded].flatMap((each) => differences(present, each));
     if (unexpected.length === 0) return intact;
     const config = await evaluateConfig(instance, ignored);
     const next = config && (await planChange(instance, read.object, config, {}, ignored));
-    const names = next ? differences(present, next.change.after).filter((name) => unexpected.includes(name)) : [];
+    if (next === undefined) return intact;
+    const declared = next.change.after;
+    const names = differences(present, declared)
+      .filter((name) => unexpected.includes(name))
+      .filter((name) => !step.mayBeAsBefore || !isLeftByUpdate(name, { before, recorded, present, declared }));
     return names.length === 0 ? intact : { kind: "differs", names, present };
   });
 }

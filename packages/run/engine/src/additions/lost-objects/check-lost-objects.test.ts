@@ -39,6 +39,12 @@ describe("an apply that replaces a parent", () => {
       "group",
     ],
     ["is quiet about a child that follows the new ID", db + block("group", "member = svc_item.db.id"), "", "group"],
+    [
+      "is quiet about an argument that differs in every plan",
+      db + block("app", "size = svc_item.db.label", "member = timestamp()"),
+      "",
+      "app",
+    ],
     ["names an emptied object", db + block("group", "member = svc_item.db.label"), "group", "group"],
     [
       "names the children of a lost child",
