@@ -1,11 +1,15 @@
-import type { AbsResourceInstance } from "@landform/addrs";
+import type { AbsResourceInstance, Provider } from "@landform/addrs";
 import { type LifecycleRule, type ResourceInstanceChange, ruleMatches } from "@landform/plan";
 
 const localProviders = new Set(["archive", "cloudinit", "local", "null", "random", "terraform", "time", "tls"]);
 
 /** Whether the object exists only in a state, or is a file that the next apply writes again. */
 export function isLocal({ provider }: ResourceInstanceChange): boolean {
-  return localProviders.has(provider.provider.type);
+  return isLocalProvider(provider.provider);
+}
+
+export function isLocalProvider({ type }: Provider): boolean {
+  return localProviders.has(type);
 }
 
 export function isAllowedByRule(rules: readonly LifecycleRule[] | undefined, address: AbsResourceInstance): boolean {

@@ -1,9 +1,10 @@
-// A stage imports nothing, because destroying it would delete an object that it has not created.
+// A stage imports only what exists in a state alone, because destroying it would delete an object that it has not created.
 import {
   type AbsResourceInstance,
   configResourceOf,
   formatAbsResourceInstance,
   formatConfigResource,
+  formatResource,
 } from "@landform/addrs";
 import type { ImportConfig } from "@landform/config";
 import { abridge, type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
@@ -14,12 +15,13 @@ import {
   type Plan,
   type ResourceInstanceChange,
 } from "@landform/plan";
+import { moduleAt } from "../../config-tree.js";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import type { OperationContext, Stage } from "../../operation.js";
 import { blockNameOf } from "../common/changed-blocks.js";
 import { fieldsOfValue } from "../common/fields.js";
 import { conditionFor, forgetCommand, ownObjectAdvice } from "./advice.js";
-import { isAllowedByRule, isLocal } from "./exceptions.js";
+import { isAllowedByRule, isLocal, isLocalProvider } from "./exceptions.js";
 import { importedIds, isIdOf } from "./import-blocks.js";
 
 const summary = "A stage cannot import";
@@ -29,7 +31,7 @@ export function importErrors(plan: Plan, context: OperationContext): readonly Di
   const { stage, config } = context;
   if (stage === undefined) return [];
   const imports = [...plan.changes, ...plan.deferred.map(({ change }) => change)].filter(
-    ({ address, change }) => change.importing !== undefined && !isAllowedByRule(plan.lifecycleRules, address),
+    (planned) => planned.change.importing !== undefined && !isExempt(planned, plan.lifecycleRules),
   );
   const errors = [...groupBy(imports, blockNameOf)].flatMap(([target, changes]) => {
     const blocks = config.module.imports.filter((block) => formatConfigResource(block.target) === target);
@@ -46,17 +48,14 @@ export function importErrors(plan: Plan, context: OperationContext): readonly Di
 export function importCommandErrors(
   address: AbsResourceInstance,
   rules: readonly LifecycleRule[],
-  { stage }: OperationContext,
+  { stage, config }: OperationContext,
 ): readonly Diagnostic[] {
   if (stage === undefined || isAllowedByRule(rules, address)) return [];
+  const target = configResourceOf(address);
+  const block = moduleAt(config, target.module)?.module.managedResources.get(formatResource(target.resource));
+  if (block !== undefined && isLocalProvider(block.provider)) return [];
   const problem = `Destroying the stage ${stage.name} would then delete ${formatAbsResourceInstance(address)}, which it has not created.`;
-  return [
-    errorAt(
-      undefined,
-      summary,
-      `${problem}\n\n${ownObjectAdvice(formatConfigResource(configResourceOf(address)), stage)}`,
-    ),
-  ];
+  return [errorAt(undefined, summary, `${problem}\n\n${ownObjectAdvice(formatConfigResource(target), stage)}`)];
 }
 
 /** Make a plan that destroys a stage forget the objects that it has imported. Returns a warning that names them. */
@@ -81,10 +80,14 @@ function deletionsOfImported({ changes, lifecycleRules }: Plan, { values }: Stag
   return changes.filter((planned) => {
     const { action, before, importing } = planned.change;
     const deletes = action === "delete" || (isReplace(action) && !isForgettingReplace(action));
-    if (!deletes || importing || isLocal(planned) || isAllowedByRule(lifecycleRules, planned.address)) return false;
+    if (!deletes || importing || isExempt(planned, lifecycleRules)) return false;
     const ids = blocks.get(blockNameOf(planned))?.flatMap(idsOf) ?? [];
     return ids.some((id) => isIdOf(id, fieldsOfValue(before)));
   });
+}
+
+function isExempt(planned: ResourceInstanceChange, rules: Plan["lifecycleRules"]): boolean {
+  return isLocal(planned) || isAllowedByRule(rules, planned.address);
 }
 
 function blockError(block: ImportConfig | undefined, target: string, count: number, stage: Stage): Diagnostic {
