@@ -205,11 +205,13 @@ it.each([{ sideFailure: "denied" }, { deniesDelete: true }])("reports a refused 
   expect(off.warnings).toEqual(["Old copies of the state may remain"]);
 });
 
-it("keeps no copy that it could not delete", async () => {
+it("undoes more edits than it would keep, with credentials that may not delete", async () => {
   const { server, state, warnings } = await applied();
   server.deniesDelete = true;
-  await state.remove("terraform_data.a[1]");
-  expect([server.objects.size, warnings]).toEqual([0, ["No copy of the state is kept"]]);
+  for (let index = 0; index < 7; index++) await state.remove(`terraform_data.a[${index}]`);
+  expect([await numbersOf(state), warnings]).toEqual([[7, 6, 5, 4, 3, 2, 1], []]);
+  await state.restore((await state.copies()).at(-1).id);
+  expect(resourcesOf(server)[0].instances).toHaveLength(7);
 });
 
 it("quietly leaves an expired copy to a run that may delete it", async () => {
@@ -224,13 +226,13 @@ it("quietly leaves an expired copy to a run that may delete it", async () => {
   expect(await numbersOf(state)).toEqual([]);
 });
 
-it("refreshes quietly if it may keep no copy", async () => {
+it.each([{ sideFailure: "denied" }, { deniesDelete: true }])("refreshes quietly without a copy: %o", async (rights) => {
   const more = `resource "local_file" "f" {\nfilename = "\${path.module}/f"\ncontent = "x"\n}`;
   const { server, project, warnings } = await applied({ more });
-  server.sideFailure = "denied";
+  Object.assign(server, rights);
   rmSync("f");
   await project.refresh();
-  expect([server.text.includes("local_file"), warnings]).toEqual([false, []]);
+  expect([server.text.includes("local_file"), server.objects.size, warnings]).toEqual([false, 0, []]);
 });
 
 it("warns if it may not list the copies", async () => {

@@ -22,6 +22,11 @@ export interface WrittenCopy {
   readonly head: CopyHead;
 }
 
+export interface OwnCopy extends WrittenCopy {
+  /** Whether the credentials that have written the copy may delete it. */
+  readonly isDeletable: boolean;
+}
+
 /** Side objects that end with their state belong to a server, which keeps versions itself. */
 export function sideObjectsForCopies({ sideObjects }: StateStore): SideObjects | undefined {
   return sideObjects?.endWithState === true ? undefined : sideObjects;
@@ -33,15 +38,17 @@ export async function findCopies(objects: SideObjects | undefined): Promise<Stor
   return listed.kind === "done" ? { kind: "done", value: copiesIn(listed.value) } : listed;
 }
 
-/** Store `snapshot` as a new copy, unless it could not be deleted again. After a failure, its parts are deleted. */
+/** Store `snapshot` as a new copy. One that could not be deleted again needs `mayStay`. After a failure, its parts are deleted. */
 export async function writeCopy(
   objects: SideObjects,
   copy: CopyObjects,
   snapshot: Uint8Array,
   facts: Omit<CopyHead, "version" | "parts">,
-): Promise<StoreResult<WrittenCopy>> {
-  const deletable = await objects.delete(nameOf(copy, "head"));
-  if (deletable.kind !== "done") return { ...deletable, message: `a copy could not be deleted: ${deletable.message}` };
+  { mayStay }: { readonly mayStay: boolean },
+): Promise<StoreResult<OwnCopy>> {
+  const probe = await objects.delete(nameOf(copy, "head"));
+  if (probe.kind === "failed" || (probe.kind === "denied" && !mayStay))
+    return { ...probe, message: `a copy could not be deleted: ${probe.message}` };
   const packed = (await import("node:zlib")).gzipSync(snapshot);
   const head: CopyHead = { version: 2, ...facts, parts: Math.ceil(packed.length / maxSideObjectBytes) };
   const contents = new Map<string, Uint8Array>();
@@ -58,7 +65,7 @@ export async function writeCopy(
     const rest = deleted.kind === "done" ? "" : `; parts of copy ${copy.id} may remain until the next edit`;
     return { ...written, message: written.message + rest };
   }
-  return { kind: "done", value: { copy: { ...copy, names }, head } };
+  return { kind: "done", value: { copy: { ...copy, names }, head, isDeletable: probe.kind === "done" } };
 }
 
 /** Record the digest of the state that has replaced a copy, if it is not the one that was foreseen. */

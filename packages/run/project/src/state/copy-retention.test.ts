@@ -2,12 +2,15 @@ import { expect, it } from "vitest";
 import { copiesIn } from "./copy-names.js";
 import { describeLifetime } from "./copy-retention.js";
 
+const expires = "This copy is deleted after 30 days, or after 5 more edits.";
+const stays = "This copy stays, because these credentials may not delete it.";
+const series = "Copy 1-aaaaaa undoes this whole series of edits.";
+
 it.each([
-  { operation: "state mv", hint: " Copy 1-aaaaaa undoes this whole series of edits." },
-  { operation: "state recover -restore", hint: "" },
-])("describes the copy of a $operation that follows an edit", ({ operation, hint }) => {
+  { operation: "state mv", isDeletable: true, want: `${expires} ${series}` },
+  { operation: "state mv", isDeletable: false, want: `${stays} ${series}` },
+  { operation: "state recover -restore", isDeletable: true, want: expires },
+])("describes the copy of a $operation that follows an edit: $want", ({ operation, isDeletable, want }) => {
   const [copy, ...earlier] = copiesIn(["copy-1-aaaaaa2ffffff1-plain-head", "copy-2-bbbbbb0ffffff2-plain-head"]);
-  expect(describeLifetime({ copy, head: { operation } }, earlier)).toBe(
-    `This copy is deleted after 30 days, or after 5 more edits.${hint}`,
-  );
+  expect(describeLifetime({ copy, head: { operation }, isDeletable }, earlier)).toBe(want);
 });

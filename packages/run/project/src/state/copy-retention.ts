@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { shape } from "@landform/diagnostics";
 import { isEncryptedState, isEncryptionProblem, type SideObjects, type StateEncryption } from "@landform/state";
 import { type CopyLabel, type CopyObjects, isComplete } from "./copy-names.js";
-import type { CopyHead, WrittenCopy } from "./copy-objects.js";
+import type { CopyHead, OwnCopy } from "./copy-objects.js";
 
 export const mostCopies = 5;
 const lifetimeDays = 30;
@@ -66,11 +66,13 @@ export function leadsTo({ before, after }: CopyHead, digest: string): boolean {
 }
 
 /** Tell the user how long a new copy stays. */
-export function describeLifetime({ copy, head }: WrittenCopy, earlier: readonly CopyObjects[]): string {
-  const end = `This copy is deleted after ${lifetimeDays} days, or after ${mostCopies} more`;
-  if (startsSeries(copy)) return `${end} series of edits.`;
-  const first = isRestore(head) ? undefined : earlier.filter(isComplete).find(startsSeries);
-  return `${end} edits.${first === undefined ? "" : ` Copy ${first.id} undoes this whole series of edits.`}`;
+export function describeLifetime({ copy, head, isDeletable }: OwnCopy, earlier: readonly CopyObjects[]): string {
+  const edits = startsSeries(copy) ? "series of edits" : "edits";
+  const lifetime = isDeletable
+    ? `This copy is deleted after ${lifetimeDays} days, or after ${mostCopies} more ${edits}.`
+    : "This copy stays, because these credentials may not delete it.";
+  const first = startsSeries(copy) || isRestore(head) ? undefined : earlier.filter(isComplete).find(startsSeries);
+  return first === undefined ? lifetime : `${lifetime} Copy ${first.id} undoes this whole series of edits.`;
 }
 
 function isRestore({ operation }: CopyHead): boolean {

@@ -21,9 +21,9 @@ import {
   correctHead,
   deleteCopies,
   findCopies,
+  type OwnCopy,
   readHead,
   sideObjectsForCopies,
-  type WrittenCopy,
   writeCopy,
 } from "./copy-objects.js";
 import {
@@ -60,7 +60,7 @@ export class SessionCopies {
   readonly #objects: SideObjects | undefined;
   #undoCommand: string | undefined;
   /** The copy that this session has written. */
-  #own: WrittenCopy | undefined;
+  #own: OwnCopy | undefined;
   /** The other copies, newest first. */
   #existing: readonly CopyObjects[] = [];
 
@@ -79,7 +79,7 @@ export class SessionCopies {
     return this.#undoCommand;
   }
 
-  /** Says how long `undoCommand` works, if it restores a copy that landform will delete. */
+  /** Says how long `undoCommand` works, if it restores a copy that landform has written. */
   get undoLifetime(): string | undefined {
     return this.#own && describeLifetime(this.#own, this.#existing);
   }
@@ -197,12 +197,7 @@ export class SessionCopies {
   }
 
   /** Write the stored state as the next copy. `before` and `after` are those of its head. */
-  async #write(
-    objects: SideObjects,
-    operation: string,
-    before: string,
-    after: string,
-  ): Promise<StoreResult<WrittenCopy>> {
+  async #write(objects: SideObjects, operation: string, before: string, after: string): Promise<StoreResult<OwnCopy>> {
     const { project, encryption } = this.#parts;
     const { value: snapshot } = await this.#manager.encodeStored();
     const protection = await currentProtection(objects, encryption.state);
@@ -216,7 +211,9 @@ export class SessionCopies {
     const label = { time: Math.floor(Date.now() / 1000), keys: protection.keys, follows };
     const copy = newCopy((this.#existing[0]?.number ?? 0) + 1, protection.isEncrypted, label);
     const unbrokenSince = last !== undefined && leadsTo(last, before) ? last.unbrokenSince : copy.number;
-    return writeCopy(objects, copy, snapshot, { who, operation, created, before, after, unbrokenSince });
+    const facts = { who, operation, created, before, after, unbrokenSince };
+    // A refresh often runs on a schedule, so its copies would pile up unnoticed.
+    return writeCopy(objects, copy, snapshot, facts, { mayStay: operation !== "refresh" });
   }
 
   async #delete(copies: readonly CopyObjects[]): Promise<readonly Diagnostic[]> {
