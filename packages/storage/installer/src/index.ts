@@ -31,7 +31,7 @@ export {
 } from "./modules/module-manifest.js";
 export { ModuleSources, type PinnedFetch } from "./modules/module-sources.js";
 export { publicAddress } from "./modules/package-url.js";
-export { type SharedPackages, sharePackages } from "./modules/share-packages.js";
+export { type HeldFolder, type SharedPackages, sharePackages } from "./modules/share-packages.js";
 export { type Authenticity, keyToShow, trustText } from "./providers/authenticity/authenticity.js";
 export { constraintText, isLockAcceptable } from "./providers/choose-release.js";
 export {

@@ -50,6 +50,12 @@ export async function clearAbandoned(directory: string, prefix = "."): Promise<v
   }
 }
 
+/** Whether a process that this one can see has made a name with `stagingFor`. */
+export function isFromThisMachine(name: string): boolean {
+  const { machine } = stagingName.exec(name)?.groups ?? {};
+  return machine === thisMachine();
+}
+
 /** The same for processes that see each other's IDs. Containers may share a host name, but not a PID namespace. */
 function thisMachine(): string {
   return createHash("sha256").update(`${hostname()} ${pidNamespace()}`).digest("hex").slice(0, 8);

@@ -227,6 +227,49 @@ describe("a module that builds in the folder that environments share", { timeout
   });
 });
 
+describe("a build that dev has overwritten since the plan of prod", { timeout: 120_000 }, () => {
+  const build =
+    'resource "local_file" "build" {\n filename = "${path.module}/out"\n content = terraform.workspace\n}\n';
+  const block = (body) => `resource "terraform_data" "b" {\n ${body}\n}\n`;
+  const [first, changed] = [block("input = 1"), block("input = 2")];
+  const remote = 'provisioner "file" {\n source = "a"\n destination = "b"\n }\n connection { host = "127.0.0.1" }';
+
+  async function applying({ root = first, module = first }) {
+    const { publish, write, all, dev, prod } = setUp();
+    publish(holding(`"${usual}"`));
+    await (await all()).apply();
+    const common = holding("path.module") + build;
+    publish(common + first);
+    write({ "root/use.tf": first });
+    await (await prod()).apply();
+    if (module !== first) publish(common + module);
+    write({ "root/use.tf": root });
+    const saved = await (await (await prod()).plan()).bytes();
+    await (await dev()).apply({ targets: ["module.db.local_file.build"] });
+    return (await prod()).apply(saved);
+  }
+
+  it.each([
+    { what: "an update elsewhere", root: changed },
+    { what: "a replacement elsewhere", root: block("triggers_replace = 1") },
+    { what: "a deletion in the module", module: "" },
+    { what: "a path in another module", root: block(`input = "${usual}2/out"`) },
+  ])("does not refuse $what", async (change) => {
+    const { add, change: updated, destroy } = (await applying(change)).summary;
+    expect(add + updated + destroy).toBeGreaterThan(0);
+  });
+
+  it.each([
+    { what: "an update in the module", module: changed },
+    { what: "another path in the module", root: block(`input = "${usual}/other"`) },
+    { what: "the module's folder", root: block(`input = "docker build ${usual} -q"`) },
+    { what: "a local provisioner elsewhere", root: block(`triggers_replace = 1\n ${program}`) },
+    { what: "a file provisioner elsewhere", root: block(`triggers_replace = 1\n ${remote}`) },
+  ])("refuses $what", async (change) => {
+    await expect(applying(change)).rejects.toThrow("has been overwritten by dev");
+  });
+});
+
 describe("the warning of the longer path", { timeout: 120_000 }, () => {
   it.each([
     { value: "path.module", more: program, want: 1 },

@@ -17,6 +17,7 @@ import type { SharedFolder } from "./shared-builds.js";
 import { createPathFinder, textsOfState } from "./stored-paths.js";
 import {
   applyInUsualFolder,
+  claimLost,
   type Operation,
   planInUsualFolder,
   type Result,
@@ -71,12 +72,13 @@ export async function planWithAppliedPaths(
   const weight = Math.max(weightOfChanges(changes), hasFailed ? 1 : 0);
   const prefersUsual = !shown.usual && !shown.own && !packages.mayWrite && !hasFailed && changes.length > 0;
   const weightToBeat = prefersUsual ? weight + 1 : weight;
-  if (!mayMatter || weightToBeat === 0 || context.signal?.aborted) return first;
+  const wasStopped = ({ diagnostics }: PlacedPlan) => context.signal?.aborted || diagnostics.includes(claimLost);
+  if (!mayMatter || weightToBeat === 0 || wasStopped(first)) return first;
 
   const { onEvent: _, ...quiet } = context;
   const second = await planWith(!hasUsualPaths, quiet);
   const isBetter = !hasErrors(second.diagnostics) && weightOfChanges(changesOf(second.value)) < weightToBeat;
-  return isBetter || context.signal?.aborted ? second : first;
+  return isBetter || wasStopped(second) ? second : first;
 }
 
 /** The functions that may take a path, and give the same result for either folder. */

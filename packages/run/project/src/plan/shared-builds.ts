@@ -1,12 +1,21 @@
 // Environments that share a module's folder must not get each other's builds. A plan notes the files that are its
-// environment's. Its apply is refused if one of them now has other content, unless the apply builds that file again.
+// environment's. Its apply is refused if it may use one that now has other content, and does not build it again.
 import path from "node:path";
+import type { ModuleNode } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { SharedPackages } from "@landform/installer";
 import { type BuiltFiles, type Plan, textsIn } from "@landform/plan";
 import { withSlashes } from "@landform/system";
 import { digestOf, isDownloaded, type LoggedBuild, readBuildLog, stampsOf } from "./build-log.js";
-import { isCallWithin, pathsCheckedIn, pathsWrittenBy, type Writer, writersRunBy } from "./file-writers.js";
+import {
+  callsOf,
+  createsWithProvisioner,
+  isCallWithin,
+  pathsCheckedIn,
+  pathsWrittenBy,
+  type Writer,
+  writersRunBy,
+} from "./file-writers.js";
 
 export interface SharedFolder extends SharedPackages {
   /** The name of the environment that runs. */
@@ -40,14 +49,16 @@ export async function ownBuilds(folder: SharedFolder, plan: Plan): Promise<Built
 /** An error if applying `plan` could use a file that was not built for its environment. `planned` is from `ownBuilds`. */
 export async function foreignBuildError(
   folder: SharedFolder,
+  root: ModuleNode,
   plan: Plan,
-  planned: BuiltFiles = {},
+  planned: BuiltFiles,
 ): Promise<Diagnostic | undefined> {
   const changes = plan.changes.filter(({ change }) => change.action !== "no-op");
   if (changes.length + plan.invocations.length === 0) return undefined;
   const log = await readBuildLog(folder);
   const isNamed = mentions(changes.flatMap(({ change }) => textsIn(change.after)));
   const isWritten = mentions(pathsWrittenBy(plan));
+  const usedKeys = new Set(packagesUsedBy(plan, root, folder.keys));
   const running = writersRunBy(plan, folder.writers);
   const runsAll = (blocks: readonly string[]): boolean =>
     blocks.length > 0 && blocks.every((block) => running.some((each) => each.block === block));
@@ -67,7 +78,7 @@ export async function foreignBuildError(
       if (wasBuiltHere && isNamed(file)) return refusal(folder, file, "has been removed since this plan", planAgain);
     } else if (planned[file] !== undefined) {
       const event = `has been overwritten by ${authors[0] ?? "another run"} since this plan`;
-      return refusal(folder, file, event, planAgain);
+      if (usedKeys.has(key)) return refusal(folder, file, event, planAgain);
     } else if (authors.length > 0) {
       const usesModule = isNamed(`${key}/`) || blocksOf(running, file).length > 0;
       const event = `was built for ${authors[0]}, and this plan does not build it again`;
@@ -75,6 +86,27 @@ export async function foreignBuildError(
     }
   }
   return undefined;
+}
+
+/** Those of `keys` whose builds the apply of `plan` may use. */
+function packagesUsedBy(plan: Plan, root: ModuleNode, keys: readonly string[]): readonly string[] {
+  // A plan does not show which files a provisioner uses.
+  if (createsWithProvisioner(plan, root)) return keys;
+  const changes = plan.changes.filter(({ change }) => change.action !== "no-op");
+  const changedCalls = changes
+    .filter(({ change }) => change.action === "update" || change.action.includes("create"))
+    .map(({ address }) => callsOf(address.module).join("."));
+  const values = [...changes.map(({ change }) => change.after), ...plan.invocations.map(({ config }) => config)];
+  const named = new Set(values.flatMap(textsIn).flatMap(keysNamedIn));
+  return keys.filter((key) => named.has(key) || changedCalls.some((call) => isCallWithin(call, key)));
+}
+
+/** The name of a folder in `modules`. It consists of the names of module calls, joined by dots. */
+const packageFolder = /(?<=modules[/\\])[\p{ID_Continue}-]+(?:\.[\p{ID_Continue}-]+)*/gu;
+
+/** The packages whose folder `text` names, alone or as the start of a path. */
+function keysNamedIn(text: string): readonly string[] {
+  return text.match(packageFolder) ?? [];
 }
 
 /** The blocks of those `writers` that are in the package of `file`. */

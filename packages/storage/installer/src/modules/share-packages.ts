@@ -1,13 +1,13 @@
 // The instances of a root install their own packages, and share the place where Terraform would install them.
 import { existsSync } from "node:fs";
-import { lstat, mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { lstat, mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isConfigurationFile } from "@landform/analysis";
 import { isWithin } from "@landform/system";
-import { clearAbandoned, stagingFor } from "../staging-directory.js";
 import { joinBytes } from "./byte-path.js";
 import { copyPackage } from "./copy-package.js";
+import { FolderClaims, isWrittenHere } from "./folder-claims.js";
 import { digestsOf, isHidden } from "./locks/package-content.js";
 import { type ModuleRecord, readModuleManifest, writeModuleManifest } from "./module-manifest.js";
 
@@ -27,59 +27,37 @@ export interface SharedPackages {
 interface Sharing extends SharedPackages {
   /** Keep the files that the plan has overwritten. */
   readonly isApply: boolean;
-  /** The run writes into the packages, so no other may use them meanwhile. */
+  /** The run writes into the packages, so no other may read or write there meanwhile. */
   readonly isWriting: boolean;
   readonly signal: AbortSignal | undefined;
   readonly onLongWait: () => void;
 }
 
-type Release = () => Promise<void>;
+export type HeldFolder = Pick<FolderClaims, "lost" | "admitBuilders" | "renew" | "renewIfDue" | "release">;
 
 const attemptsBeforeNotice = 50;
 
-/** The folders that a run of this process is writing. Waiting for one is the usual order of `-all`, and needs no notice. */
-const writtenHere = new Set<string>();
-
 /**
- * Make the usual folder hold the instance's packages until the result is called. Runs with equal packages overlap, unless
- * one is writing. Others take turns. Throws what `node:fs` throws, and if the signal aborts a wait.
+ * Make the usual folder hold the instance's packages until the result is released. Runs with equal packages overlap,
+ * unless one is writing. Others take turns. Throws what `node:fs` throws, and if the signal aborts a wait.
  */
-export async function sharePackages(sharing: Sharing): Promise<Release> {
+export async function sharePackages(sharing: Sharing): Promise<HeldFolder> {
   const { usual, signal } = sharing;
   await mkdir(usual, { recursive: true });
   for (let attempt = 1; ; attempt++) {
-    while (writtenHere.has(usual)) await sleep(20, undefined, { signal });
-    const reading = await claim(usual, "read");
-    if (reading !== undefined) {
-      try {
-        const writing = await prepare(sharing);
-        if (writing !== undefined) return () => writing().finally(reading);
-      } catch (error) {
-        await reading();
-        throw error;
-      }
-      await reading();
+    // Waiting for a run of this process is the usual order of `-all`, and needs no notice.
+    while (isWrittenHere(usual)) await sleep(20, undefined, { signal });
+    const claims = new FolderClaims(usual);
+    let isHeld = false;
+    try {
+      isHeld = await prepare(sharing, claims);
+    } finally {
+      if (!isHeld) await claims.release();
     }
+    if (isHeld) return claims;
     if (attempt === attemptsBeforeNotice) sharing.onLongWait();
     await sleep(Math.random() * Math.min(20 * attempt, 2000), undefined, { signal });
   }
-}
-
-/**
- * Announce a use of the folder with an empty file, and withdraw it after a conflict. A writer is a reader too. Of two
- * claims at least one sees the other, since each looks only after it has been made.
- */
-async function claim(folder: string, use: "read" | "write"): Promise<Release | undefined> {
-  await clearAbandoned(folder, ".claim-");
-  const file = stagingFor(path.join(folder, `claim-${use}`));
-  const release = () => rm(file, { force: true });
-  await writeFile(file, "");
-  // A scratch copy of the root has links to the claims of the original.
-  const names = (await readdir(folder, { withFileTypes: true })).flatMap((each) => (each.isFile() ? each.name : []));
-  const count = (kind: typeof use): number => names.filter((name) => name.startsWith(`.claim-${kind}.`)).length;
-  if (use === "read" ? count("write") === 0 : count("read") === 1) return release;
-  await release();
-  return undefined;
 }
 
 interface Outdated {
@@ -115,28 +93,22 @@ async function hasSameFiles(key: string, { own, usual, mayWrite, isApply }: Shar
     .every((name) => wanted.get(name) === present.get(name));
 }
 
-/** Copy what is outdated, and keep the claim to write if the run needs it. Undefined if another run is in the way. */
-async function prepare(sharing: Sharing): Promise<Release | undefined> {
-  const { usual, isWriting } = sharing;
+/** Make the claims that the run needs, and copy what is outdated. False if another run is in the way. */
+async function prepare(sharing: Sharing, claims: FolderClaims): Promise<boolean> {
+  const { isWriting } = sharing;
+  await claims.add("read");
+  if (await claims.hasOther("write")) return false;
   // A writer compares after its claim. Several that compared at once would keep each other from claiming.
-  const outdated = isWriting ? undefined : await outdatedPackages(sharing);
-  if (outdated?.length === 0) return nothingToRelease;
-  const writing = await claim(usual, "write");
-  if (writing === undefined) return undefined;
-  writtenHere.add(usual);
-  const release = () => writing().finally(() => writtenHere.delete(usual));
-  try {
-    for (const each of outdated ?? (await outdatedPackages(sharing))) await copyOne(each, sharing);
-  } catch (error) {
-    await release();
-    throw error;
-  }
-  if (isWriting) return release;
-  await release();
-  return nothingToRelease;
+  const compared = isWriting ? undefined : await outdatedPackages(sharing);
+  if (compared?.length === 0) return true;
+  await claims.add("write");
+  if (await claims.hasOther("read")) return false;
+  const outdated = compared ?? (await outdatedPackages(sharing));
+  if (outdated.length > 0 && (await claims.hasOther("keep"))) return false;
+  for (const each of outdated) await copyOne(each, sharing);
+  if (!isWriting) await claims.withdraw("write");
+  return true;
 }
-
-const nothingToRelease: Release = () => Promise.resolve();
 
 /** The package is unrecorded meanwhile, so that no command takes half a copy for an installed module. */
 async function copyOne({ key, keepsAdded }: Outdated, sharing: Sharing): Promise<void> {
