@@ -8,6 +8,7 @@ import { recordEvent, wasInterrupted } from "../store/run-events.js";
 import { type GroupMember, memberOfRun, wakeGroup } from "../store/run-groups.js";
 import { findRun } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
+import { historyQueries } from "./approved/history-queries.js";
 import { missingApproval } from "./approved/missing-approval.js";
 import { yieldToWaitingRuns } from "./approved/yield-to-newer.js";
 import { hasAutoApply, objectionToAutoApply, objectionToDestruction } from "./auto-apply.js";
@@ -160,7 +161,7 @@ export async function approveOrWait(change: RunChange, member: GroupMember | und
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
   if (!hasAutoApply(change.run, change.workspace, member)) return change.moveTo("planned");
-  const missing = await missingApproval(change, member);
+  const missing = await missingApproval(change, member, historyQueries(change.transaction, change.workspace.id));
   const objection =
     (await objectionToAutoApply(change.transaction, change.run, change.workspace)) ??
     objectionToDestruction(change.run, change.workspace);

@@ -1,24 +1,26 @@
-import type { Store } from "../../database/database.js";
-import { lastWriteWithoutRun, type PastRun, runsSince } from "../../store/history.js";
-import { listEvents } from "../../store/run-events.js";
-import { findRun, type Run } from "../../store/runs.js";
+import type { PastRun } from "../../store/history.js";
+import type { Run } from "../../store/runs.js";
 import type { RunChange } from "../change-run.js";
+import type { HistoryQueries } from "./history-queries.js";
 import type { Apply, History, Plan } from "./rule.js";
-import { areSameInputs, haveSameValues, inputsOfRun, type RunInputs } from "./standing-inputs.js";
-import { digestsOfVariables } from "./variable-digests.js";
+import { areSameInputs, haveSameValues, type RunInputs } from "./standing-inputs.js";
 
 /** Collect what the rule needs to know about a run with these inputs. */
-export async function readHistory({ transaction, workspace, run }: RunChange, inputs: RunInputs): Promise<History> {
+export async function readHistory(
+  { workspace, run }: Pick<RunChange, "workspace" | "run">,
+  inputs: RunInputs,
+  queries: HistoryQueries,
+): Promise<History> {
   const { configuration } = inputs;
-  const approvedRun = await findRun(transaction, workspace.approvedRunId);
-  const applied = approvedRun && (await inputsOfRun(transaction, approvedRun));
-  const past = await runsSince(transaction, workspace.id, approvedRun?.endedAt ?? new Date(0));
+  const approvedRun = await queries.findRun(workspace.approvedRunId);
+  const applied = approvedRun && (await queries.inputsOfRun(approvedRun));
+  const past = await queries.runsSince(approvedRun?.endedAt ?? new Date(0));
   // An upload that is left for a trigger counts as approved when it arrives. That approves no values.
   const isStaged = configuration.trust === "staged";
   const arrival = isStaged ? configuration.createdAt : undefined;
-  const since = arrival ?? (approvedRun && (await timeOfApproval(transaction, approvedRun)));
+  const since = arrival ?? (approvedRun && (await timeOfApproval(approvedRun, queries)));
   const describe = async (other: PastRun): Promise<Plan> => {
-    const own = await inputsOfRun(transaction, other);
+    const own = await queries.inputsOfRun(other);
     const isApplied = own !== undefined && areSameInputs(own, applied);
     const hasApprovedInputs =
       arrival === undefined ? isApplied : areSameInputs(inputs, own) || (isApplied && !isDecidedAfter(other, arrival));
@@ -38,20 +40,20 @@ export async function readHistory({ transaction, workspace, run }: RunChange, in
     hasApprovedInputs: isStaged
       ? haveSameValues(inputs.variables, applied?.variables ?? [])
       : areSameInputs(inputs, applied),
-    write: since && (await lastWriteWithoutRun(transaction, workspace.id, since)),
+    write: since && (await queries.lastWriteWithoutRun(since)),
     applies,
     plansSinceFailure,
     approvedValues: past.find(({ id }) => id === approvedRun?.id)?.variableDigests?.digests,
     declinedPlans: past.flatMap(({ id, variableDigests }) =>
       variableDigests === null || id === approvedRun?.id ? [] : { runId: id, values: variableDigests.digests },
     ),
-    values: (await digestsOfVariables(transaction, run.id)) ?? {},
+    values: (await queries.digestsOfVariables(run.id)) ?? {},
   };
 }
 
 /** By the database's clock, which also dates the state's versions. */
-async function timeOfApproval(store: Store, { id, endedAt, createdAt }: Run): Promise<Date> {
-  const events = await listEvents(store, id);
+async function timeOfApproval({ id, endedAt, createdAt }: Run, queries: HistoryQueries): Promise<Date> {
+  const events = await queries.listEvents(id);
   const approval = events.findLast(({ action }) => action === "applying" || action === "planned_and_finished");
   return approval?.createdAt ?? endedAt ?? createdAt;
 }

@@ -84,6 +84,11 @@ it.each([
     { values: engine("16", "var-1 3"), declinedPlans: declined(engine("16", "var-1 2")) },
     declinedEngine,
   ],
+  [
+    "two new values were declined",
+    { values: { ...engine("16"), "env a": ["1"] }, declinedPlans: declined({ ...engine("16"), "env a": ["1"] }) },
+    "run-2 was declined after a change of a, engine, and this plan has the same change.",
+  ],
   ["a new variable was declined", { approvedValues: {}, declinedPlans: declined(engine("15")) }, declinedEngine],
   ["the deletion of a variable was declined", { values: {}, declinedPlans: declined({}) }, declinedEngine],
   [
