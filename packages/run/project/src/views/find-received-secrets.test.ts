@@ -1,0 +1,36 @@
+import { valueJson } from "@landform/json-output";
+import { expect, it } from "vitest";
+import { attribute, blockOf } from "../../../../language/schema/src/testing.js";
+import { findReceivedSecrets } from "./find-received-secrets.js";
+import { remoteState, safe, stateOf } from "./testdata/vault-fixture.mjs";
+
+const schema = { version: 0, block: blockOf({ backend: attribute("required") }) };
+const instance = (index_key, backend) => ({ index_key, attributes: { backend } });
+const readers = remoteState(instance("x", "local"), instance("y", "s3"));
+const secondRead = ['read data.terraform_remote_state.a["y"] from s3', "y has read s3", "close"];
+
+it.each([
+  {
+    title: "each remote state again",
+    resources: [safe({}), readers],
+    want: ['read data.terraform_remote_state.a["x"] from local', "x has read local", ...secondRead],
+  },
+  {
+    title: "no object that does not fit the schema",
+    resources: [remoteState(instance("x", []), instance("y", "s3"))],
+    want: secondRead,
+  },
+  { title: "nothing without the schema", resources: [readers], dataSources: [], want: ["close"] },
+  { title: "nothing without the provider", resources: [readers], project: { providers: new Map() }, want: [] },
+  { title: "nothing if no secrets are followed", resources: [readers], project: { otherStates: undefined }, want: [] },
+])("reads $title", async ({ resources, dataSources = [["terraform_remote_state", schema]], project, want }) => {
+  const calls = [];
+  const provider = {
+    schemas: async () => ({ dataSources: new Map(dataSources) }),
+    readDataSource: async ({ address, config }) => calls.push(`read ${address} from ${valueJson(config).backend}`),
+    close: async () => calls.push("close"),
+  };
+  const otherStates = { completeRead: ({ key }, config) => calls.push(`${key} has read ${valueJson(config).backend}`) };
+  await findReceivedSecrets({ providers: { get: () => () => provider }, otherStates, ...project }, stateOf(resources));
+  expect(calls).toEqual(want);
+});
