@@ -46,6 +46,14 @@ it.each([
   ["(action): update / (absent); (action): (absent) / update", {}, { address: "a.c" }],
   ['(moved from): "a.old" / (absent)', { previous_address: "a.old" }, {}],
   ['(import).id: "1" / "2"', { importing: { id: "1" } }, { importing: { id: "2" } }],
+  ["(action): update / delete", after({ a: 1 }), after(null, { actions: ["delete"] })],
+  ["(action): update / create; a: 1 / null", after({ a: 1 }), after({ a: null }, { actions: ["create"] })],
+  [
+    "a: 1 / 2; (before).b: 1 / 2",
+    after({ a: 1 }, { before: { a: 1, b: 1 } }),
+    after({ a: 2 }, { before: { a: 2, b: 2 } }),
+  ],
+  ["value: 1 / 2", after(1, { address: "output.a" }), after(2, { address: "output.a" })],
   ["(before).a: 1 / 2", { before: { a: 1 } }, { before: { a: 2 } }],
 ])("finds %j", (want, theirs, ours) => {
   expect(compared(theirs, ours)).toBe(want);
@@ -66,6 +74,12 @@ describe("hides", () => {
   it("an unmarked copy of a secret", () => {
     const withCopy = (copy) => after({ a: "hunter-22", copy }, marked);
     expect(compared(withCopy("hunter-22"), withCopy(""))).toBe(`copy: ${bothHidden}`);
+  });
+
+  it("the ID of an import that landform conceals", () => {
+    const imported = (id) => ({ importing: { id } });
+    const concealed = imported("(sensitive value)");
+    expect(compared(imported("1"), imported("2"), { concealed })).toBe(`(import): ${bothHidden}`);
   });
 
   it("a value that only one tool marks", () => {
@@ -97,6 +111,13 @@ describe("an unstable value excuses", () => {
   ])("%s", (_, theirs, ours, again, want) => {
     expect(compared(theirs, ours, { again })).toBe(want);
   });
+});
+
+it.each([
+  ["other", { actions: ["no-op"] }],
+  ["landform", {}],
+])("takes an action for unstable if a second plan of %s agrees with the opposite tool", (by, again) => {
+  expect(compared({}, { actions: ["no-op"] }, { again, by })).toBe("(action) is unstable");
 });
 
 it("takes what differs between two plans of landform for unstable, and keeps the sides of a difference", () => {
