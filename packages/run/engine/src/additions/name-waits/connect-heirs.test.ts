@@ -9,6 +9,7 @@ const aliases = (first, second) =>
   old(...inA) +
   heir(...inA, "provider = svc.other");
 const role = (account, name) => `role_arn = "arn:aws:iam::${account}:role/${name}"`;
+const replaced = block("old", 'fixed = "v$V"');
 const firstRound = { request: { allowDeferral: true } };
 const laterRound = { request: { allowDeferral: true, followsRound: true } };
 
@@ -35,6 +36,57 @@ test.for([
   ["a namesake in another region", false, aliases('region = "eu"', 'region = "us"')],
   ["a namesake on another host", false, aliases('host = "a"', 'host = "b"')],
   ["a namesake on a host that an object names", false, block("b") + aliases('host = "a"', "host = svc_item.b.label")],
+  ["an update that keeps its name", false, block("old", 'name = "app"', 'member = "m$V"') + heir('name = "app"')],
+  ["a rename whose result is unknown", false, site + block("old", `name = ${later("n$V")}`) + heir('name = "n1"')],
+  [
+    "one of two namesakes in different scopes",
+    true,
+    old(...inA) + block("more", "count = 2 - $V", 'name = "app"') + heir(...inA),
+  ],
+  [
+    "a namesake whose scope an existing object gives",
+    true,
+    site + old(...inA) + block("p", "count = $V - 1") + heir('name = "app"', `parent = ${later("a")}`),
+  ],
+  [
+    "a namesake outside a parent that is partly new",
+    false,
+    site +
+      old(...inA) +
+      block("p", "count = $V", "port = $V") +
+      heir('name = "app"', `parent = "\${svc_item.p[$V - 1].id}\${${later("")}}"`),
+  ],
+  [
+    "a namesake that is destroyed last",
+    false,
+    block("old", 'name = "n$V"', 'fixed = "$V"', "lifecycle { create_before_destroy = true }") + heir('name = "n1"'),
+  ],
+  ["a replaced object whose value it takes", false, replaced + heir('fixed = "v1"')],
+  ["the same in a later round", true, replaced + heir('fixed = "v1"'), laterRound],
+  ["a replaced object with another value in a later round", false, replaced + heir('fixed = "x"'), laterRound],
+  ["a named object in a later round, if it has no name", true, old(...inA) + heir(), laterRound],
+  ["its namesake in an exact later round", true, old(...inA) + heir(...inA), { ...laterRound, exact: true }],
+  [
+    "a namesake of another type",
+    false,
+    `${old('name = "heir"')}resource "test_object" "heir" {\ncount = $V - 1\nname = "heir"\n}`,
+  ],
+  [
+    "a renamed object of another list and scope",
+    false,
+    block("old", "count = 1", 'name = "n$V"', 'parent = "a"') + heir('name = "n1"', 'parent = "b"'),
+  ],
+  [
+    "a namesake without a scope, beside one with another",
+    true,
+    block("more", "count = 2 - $V", ...inA) + old('name = "app"') + heir('name = "app"', 'parent = "b"'),
+  ],
+  [
+    "a renamed object that keeps a forcing value",
+    false,
+    block("more", 'fixed = "v$V"') + block("old", 'fixed = "x"', 'name = "n$V"') + heir('fixed = "x"'),
+    laterRound,
+  ],
   ["its namesake in an exact apply", false, old(...inA) + heir(...inA), { exact: true }],
   ["a nameless object in a first round", false, old() + heir(), firstRound],
   ["a nameless object in a later round", true, old() + heir(), laterRound],
@@ -42,4 +94,31 @@ test.for([
 ])("whether a creation waits for %s: %s", async ([, waits, source, options]) => {
   const { calls } = await edit(source, { ...options, failing: ["destroy old", "update old"] });
   expect(calls.includes("create heir")).toBe(!waits);
+});
+
+const failing = ["destroy old", "update old"];
+
+test.for([
+  ["a rename waits for the deletion of its namesake", false, old('name = "n2"') + block("heir", 'name = "n$V"')],
+  ["an update that keeps its name does not wait", true, old(...inA) + block("heir", ...inA, "port = $V")],
+  ["an update does not wait for a nameless object", true, old() + block("heir", "port = $V"), laterRound],
+  [
+    "an update that keeps a forcing value does not wait",
+    true,
+    replaced + block("heir", 'fixed = "v1"', "port = $V"),
+    laterRound,
+  ],
+])("%s", async ([, isUpdated, source, options]) => {
+  const { calls } = await edit(source, { ...options, failing });
+  expect(calls.includes("update heir")).toBe(isUpdated);
+});
+
+test.for([
+  ["count = 2", "count.index", false],
+  ["count = 3 - $V", "count.index", true],
+  ["for_each = { 0 = 0, 1 = 1 }", "each.value", true],
+])("names pass between scopes only if a list shifts: %s", async ([repetition, index, isUpdated]) => {
+  const lines = [`label = ["heir", "old"][${index}]`, `name = "n\${${index} + $V}"`, `parent = "p\${${index}}"`];
+  const { calls } = await edit(block("list", repetition, ...lines), { failing });
+  expect(calls.includes("update heir")).toBe(isUpdated);
 });

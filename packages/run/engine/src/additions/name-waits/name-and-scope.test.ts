@@ -33,6 +33,11 @@ test.for([
   ],
   [{ id: "logs", bucket: "logs", acl: "private" }, ["bucket"]],
   [{ id: "shop", identifier: "shop", username: "shop" }, ["identifier", "username"]],
+  [{ id: "shop.sales", path: "shop.sales", label: "sales" }, ["path"]],
+  [{ id: "shop", database: "shop" }, ["database"]],
+  [{ id: "deploy:read", arn: "arn:aws:iam::1:policy/read", name: "read", role: "deploy" }, ["name in role"]],
+  [{ id: "7:shop", name: "website", tenant: "shop" }, ["name in tenant"]],
+  [{ id: "f-1", name: "web", parent_note: "old" }, ["name"]],
   [{ id: "i-1", ami: "ami-1" }, []],
 ])("the names and scopes of %j", ([attributes, want]) => {
   expect(describeNames(attributes)).toEqual(want);

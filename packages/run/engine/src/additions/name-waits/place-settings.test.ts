@@ -44,7 +44,8 @@ test.for([
   ["two paths of a host", { url: "https://a/bc" }, { url: "https://ab/c" }],
   ["a host and none, beside unknown texts", { host: "a" }, { token: unknown, args: unknownValue(listOf(string)) }],
   ["a host and none, beside an unknown registry", { host: "a" }, { registry: unknownValue(listOf(block)) }],
-  ["settings that only resemble a sign-in", { my_sts: { host: "a" }, sts_x: { port: "1" } }, { port: "1" }],
+  ["a host whose block only ends like a sign-in, and none", { tests: { host: "a" } }, {}],
+  ["a host whose block only starts like a sign-in, and none", { registry_api: { host: "a" } }, {}],
 ])("%s are in different places", ([, one, other]) => {
   expect([differ(one, other), differ(other, one)]).toEqual([true, true]);
 });

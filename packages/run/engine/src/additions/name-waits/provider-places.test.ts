@@ -52,3 +52,8 @@ test.for([
   const settings = byAlias({ a: { host: "a" }, b: { host: "b" } }, valueOfData);
   expect([...providerPlaces([change("b", second), change("a")], settings).keys()]).toEqual(want.map(nameOf));
 });
+
+test("a plan records nothing about a provider that was not configured", () => {
+  const places = providerPlaces([change("a"), change("b")], byAlias({ a: {}, c: {} }, valueOfData));
+  expect([...places.keys()]).toEqual([nameOf("a")]);
+});
