@@ -59,9 +59,9 @@ export function amendRefresh(
 export function addedMembers(
   { changes }: PlanResults,
   { doubtedObjects }: AddedNotes,
-  { providers }: PlanRunInput,
+  { context, providers }: PlanRunInput,
 ): Pick<Plan, "doubtedObjects" | "providerPlaces"> {
-  const places = providerPlaces(changes, providers.settings);
+  const places = providerPlaces(changes, providers.settings, context.functionAccess?.files?.homeDirectory());
   return { ...(doubtedObjects.length > 0 && { doubtedObjects }), ...(places.size > 0 && { providerPlaces: places }) };
 }
 

@@ -31,10 +31,10 @@ interface Setting {
 type Fact = readonly [name: string, text: string];
 
 /** Where a provider with these settings works. A fact that depends on an unknown value is left out. */
-export function placeFacts(settings: Value): readonly Fact[] {
+export function placeFacts(settings: Value, homeDirectory?: string): readonly Fact[] {
   const given = givenSettings(settings);
   const values = [...groupBy(given, ({ names }) => names.join(".").replace("config_paths", "config_path"))];
-  return [...values.flatMap(([name, found]) => valueFacts(name, found)), ...presenceFacts(given)];
+  return [...values.flatMap(([name, found]) => valueFacts(name, found, homeDirectory)), ...presenceFacts(given)];
 }
 
 /** The settings that are neither null nor empty, and the blocks that are unknown. */
@@ -49,11 +49,12 @@ function givenSettings(settings: Value): readonly Setting[] {
   return given;
 }
 
-function valueFacts(name: string, found: readonly Setting[]): readonly Fact[] {
+function valueFacts(name: string, found: readonly Setting[], homeDirectory: string | undefined): readonly Fact[] {
   const texts = found.flatMap(({ value }) => scalarOf(value) ?? []);
   const isOf = (pattern: RegExp): boolean => found.some((setting) => matches(setting, pattern));
   if (texts.length < found.length) return [];
-  if (isOf(fileSetting) || isOf(kinds.context)) return [[name, texts.map((text) => text.replace(/^\.\//, "")).join()]];
+  if (isOf(fileSetting)) return [[name, texts.map((text) => canonicalFile(text, homeDirectory)).join()]];
+  if (isOf(kinds.context)) return [[name, texts.join()]];
   // Several values, such as the allowed accounts, prove nothing.
   return texts.length === 1 && Object.values(kinds).some(isOf) ? texts.map((text) => [name, canonical(text)]) : [];
 }
@@ -74,6 +75,12 @@ function matches({ names }: Setting, pattern: RegExp): boolean {
 
 function isBlock(type: Type): boolean {
   return "element" in type ? isBlock(type.element) : type.kind === "object" || type.kind === "dynamic";
+}
+
+/** Providers expand `~`, so `~/.kube/config` is the same file with and without `pathexpand`. */
+function canonicalFile(file: string, homeDirectory = "~"): string {
+  const expanded = file.replace(/^~(?=[/\\])/, () => homeDirectory);
+  return expanded.replace(/[/\\]+/g, "/").replace(/^\.\//, "");
 }
 
 /** Two roles of one account reach the same objects, as do two spellings of one host. */

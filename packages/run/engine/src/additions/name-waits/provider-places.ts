@@ -12,6 +12,7 @@ type Places = Required<Plan>["providerPlaces"];
 export function providerPlaces(
   changes: readonly ResourceInstanceChange[],
   settings: ReadonlyMap<string, Value>,
+  homeDirectory?: string,
 ): Places {
   const places = new Map<string, ReadonlyMap<string, number>>();
   if (settings.size < 2) return places;
@@ -28,7 +29,7 @@ export function providerPlaces(
   };
   for (const provider of [...new Set(rivals.flat())].toSorted()) {
     const values = settings.get(provider);
-    const place = values === undefined ? [] : placeFacts(values);
+    const place = values === undefined ? [] : placeFacts(values, homeDirectory);
     if (place.length > 0) places.set(provider, new Map(place.map(([name, text]) => [name, numberOf(text)])));
   }
   return places;
