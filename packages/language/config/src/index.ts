@@ -88,7 +88,7 @@ export type {
   ResourceConfig,
   VersionRequirement,
 } from "./module.js";
-export { callerOf, moduleAt } from "./module-tree.js";
+export { callerOf, moduleAt, providerBlock } from "./module-tree.js";
 export { checkTestProviders } from "./tests/check-test-providers.js";
 export { formatOverrideTarget } from "./tests/format-override-target.js";
 export { type LoadedTests, type LoadTestOptions, loadTestFiles } from "./tests/load-test-files.js";

@@ -1,5 +1,5 @@
-import type { Module as ModulePath } from "@landform/addrs";
-import type { ModuleNode } from "./module.js";
+import type { AbsProviderConfig, Module as ModulePath } from "@landform/addrs";
+import type { ModuleNode, ProviderConfig } from "./module.js";
 
 /** The module at `path` below `root`. */
 export function moduleAt(root: ModuleNode, path: ModulePath): ModuleNode | undefined {
@@ -11,4 +11,16 @@ export function moduleAt(root: ModuleNode, path: ModulePath): ModuleNode | undef
 /** The module whose call made `node`; none for the root. */
 export function callerOf(root: ModuleNode, node: ModuleNode): ModuleNode | undefined {
   return node.path.length === 0 ? undefined : moduleAt(root, node.path.slice(0, -1));
+}
+
+/** The `provider` block of a provider configuration; none for an implied one. */
+export function providerBlock(
+  root: ModuleNode,
+  { module, provider, alias }: AbsProviderConfig,
+): ProviderConfig | undefined {
+  const owner = moduleAt(root, module)?.module;
+  const typeOf = (name: string): string => owner?.requiredProviders.get(name)?.source.type ?? name;
+  return [...(owner?.providerConfigs.values() ?? [])].find(
+    (block) => block.alias === alias && typeOf(block.name) === provider.type,
+  );
 }

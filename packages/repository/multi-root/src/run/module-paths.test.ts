@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { attr, defineProvider, defineResource } from "@landform/provider-sdk";
 import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
 import { quietEnv, rootsDirectory } from "../testdata/roots-directory.js";
@@ -11,6 +12,10 @@ const usual = ".terraform/modules/db";
 const own = ".terraform/instances/prod/modules/db";
 const holding = (value, more = "") => `resource "terraform_data" "a" {\n triggers_replace = ${value}\n ${more}\n}\n`;
 const program = 'provisioner "local-exec" { command = "echo" }';
+
+const app = defineResource({ type: "cluster_app", schema: {}, create: () => ({}), read: () => ({}), delete() {} });
+const settings = { config_path: attr.string({ optional: true }) };
+const cluster = defineProvider({ name: "cluster", version: "1.0.0", schema: settings, resources: [app] });
 
 /** A root with the instances dev and prod, which calls a module from Git. */
 function setUp(ref = "main") {
@@ -23,7 +28,7 @@ function setUp(ref = "main") {
     "root/landform.roots.hcl":
       'root "." {\n for_each = ["dev", "prod"]\n workspace = each.key\n variables = { name = each.key }\n}',
   });
-  const options = { directory, env: quietEnv };
+  const options = { directory, env: quietEnv, providers: { "hashicorp/cluster": cluster } };
   return {
     git,
     write,
@@ -233,12 +238,14 @@ describe("a build that dev has overwritten since the plan of prod", { timeout: 1
   const block = (body) => `resource "terraform_data" "b" {\n ${body}\n}\n`;
   const [first, changed] = [block("input = 1"), block("input = 2")];
   const remote = 'provisioner "file" {\n source = "a"\n destination = "b"\n }\n connection { host = "127.0.0.1" }';
+  const provider = (file) => `locals { file = ${file} }\nprovider "cluster" { config_path = local.file }\n`;
+  const newApp = `${first}resource "cluster_app" "a" {}\n`;
 
   async function applying({ root = first, module = first }) {
     const { publish, write, all, dev, prod } = setUp();
     publish(holding(`"${usual}"`));
     await (await all()).apply();
-    const common = holding("path.module") + build;
+    const common = `${holding("path.module")}${build}output "file" { value = local_file.build.filename }\n`;
     publish(common + first);
     write({ "root/use.tf": first });
     await (await prod()).apply();
@@ -254,6 +261,8 @@ describe("a build that dev has overwritten since the plan of prod", { timeout: 1
     { what: "a replacement elsewhere", root: block("triggers_replace = 1") },
     { what: "a deletion in the module", module: "" },
     { what: "a path in another module", root: block(`input = "${usual}2/out"`) },
+    { what: "a provider with other settings", root: provider('"config"') + newApp },
+    { what: "an idle provider with settings from the module", root: provider("module.db.file") + changed },
   ])("does not refuse $what", async (change) => {
     const { add, change: updated, destroy } = (await applying(change)).summary;
     expect(add + updated + destroy).toBeGreaterThan(0);
@@ -265,6 +274,7 @@ describe("a build that dev has overwritten since the plan of prod", { timeout: 1
     { what: "the module's folder", root: block(`input = "docker build ${usual} -q"`) },
     { what: "a local provisioner elsewhere", root: block(`triggers_replace = 1\n ${program}`) },
     { what: "a file provisioner elsewhere", root: block(`triggers_replace = 1\n ${remote}`) },
+    { what: "a provider with settings from the module", root: provider("module.db.file") + newApp },
   ])("refuses $what", async (change) => {
     await expect(applying(change)).rejects.toThrow("has been overwritten by dev");
   });

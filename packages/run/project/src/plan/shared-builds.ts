@@ -16,6 +16,7 @@ import {
   type Writer,
   writersRunBy,
 } from "./file-writers.js";
+import { modulesConfiguring } from "./provider-sources.js";
 
 export interface SharedFolder extends SharedPackages {
   /** The name of the environment that runs. */
@@ -98,7 +99,9 @@ function packagesUsedBy(plan: Plan, root: ModuleNode, keys: readonly string[]): 
     .map(({ address }) => callsOf(address.module).join("."));
   const values = [...changes.map(({ change }) => change.after), ...plan.invocations.map(({ config }) => config)];
   const named = new Set(values.flatMap(textsIn).flatMap(keysNamedIn));
-  return keys.filter((key) => named.has(key) || changedCalls.some((call) => isCallWithin(call, key)));
+  // Nor does it show a provider's settings, which may name a file such as a kubeconfig.
+  const calls = [...changedCalls, ...modulesConfiguring(changes, root)];
+  return keys.filter((key) => named.has(key) || calls.some((call) => isCallWithin(call, key)));
 }
 
 /** The name of a folder in `modules`. It consists of the names of module calls, joined by dots. */

@@ -1,5 +1,6 @@
 // A stage may not create an object with the ID of one of its base, or change or destroy one that both states hold.
 import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import { providerBlock } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, invariant } from "@landform/diagnostics";
 import { isForgettingReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
@@ -14,7 +15,6 @@ import { isMeantToBeShared, survivesDestruction } from "../shared-objects/type-f
 import { type BaseObject, BaseObjects } from "./base-objects.js";
 import { isAllowedByRule, isLocal } from "./exceptions.js";
 import { importErrors } from "./guard-imports.js";
-import { providerBlock } from "./provider-place.js";
 import { emptyRemoteStateWarnings } from "./remote-state-advice.js";
 import { type Overlap, overlapErrors } from "./report-overlaps.js";
 

@@ -1,9 +1,8 @@
 import type { AbsProviderConfig } from "@landform/addrs";
 import type { ModuleValues } from "@landform/analysis";
-import type { ModuleNode, ProviderConfig } from "@landform/config";
+import { type ModuleNode, providerBlock } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import { decodeBody } from "@landform/lang";
-import { moduleAt } from "../../config-tree.js";
 import type { SchemaSource } from "../../providers/schemas.js";
 import { type Data, dataOfValue, type Fields } from "../common/fields.js";
 import { endpointSetting } from "../shared-objects/provider-facts.js";
@@ -22,17 +21,6 @@ export function settingsIn(root: ModuleValues, address: AbsProviderConfig, schem
   const block = providerBlock(root.node, address);
   const schema = schemas.get(address.provider)?.provider.block;
   return values && block && schema && dataOfValue(decodeBody(block.body, schema, values.scope(), new DiagnosticList()));
-}
-
-export function providerBlock(
-  root: ModuleNode,
-  { module, provider, alias }: AbsProviderConfig,
-): ProviderConfig | undefined {
-  const owner = moduleAt(root, module)?.module;
-  const typeOf = (name: string): string => owner?.requiredProviders.get(name)?.source.type ?? name;
-  return [...(owner?.providerConfigs.values() ?? [])].find(
-    (block) => block.alias === alias && typeOf(block.name) === provider.type,
-  );
 }
 
 /**
