@@ -96,7 +96,9 @@ export type DiagnosticExtra =
   | { readonly kind: "suspiciousInput" }
   /** A TypeScript program failed, but where the state is does not depend on the rest of it. */
   | { readonly kind: "programFailure" }
-  /** A function lacks a result that the reference has, so `try` and `can` must not catch the error. */
+  /** A module is empty because the dialect does not read its `.tofu` files. */
+  | { readonly kind: "onlyTofuFiles" }
+  /** A fallback would be a wrong value, as when a function lacks a result that the reference has. `try` and `can` pass it on. */
   | { readonly kind: "refusedCall" }
   /** A round taints objects, which a later round replaces. Its plan may not list them. */
   | { readonly kind: "carriedReplacement" }

@@ -13,6 +13,7 @@ import type { DownloadedFiles } from "./downloaded-files.js";
 import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
 import { landformFileName, misnamedLandformFiles } from "./landform-file.js";
 import { loadLifecycleRules } from "./load-lifecycle-rules.js";
+import { onlyTofuFilesWarning } from "./only-tofu-files.js";
 import { parseFile } from "./parse-file.js";
 import {
   generatedFileName,
@@ -93,6 +94,8 @@ export async function loadModuleFiles(
   for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
   checkStoreProvider(draft, problems);
   if (isRoot) problems.addAll(misnamedLandformFiles(names, directory));
+  const unread = onlyTofuFilesWarning(names, directory, { dialect, isDownloaded: download !== undefined });
+  if (unread !== undefined) problems.add(unread);
   if (names.includes(landformFileName)) {
     // A directory that has no sources counts as empty, and a called module's file must not stop its caller.
     const seen = all.length > 0 ? sources : new Map();
