@@ -54,6 +54,11 @@ export function languageOf(dialect: Pick<Dialect, "name" | "version" | "isLowerB
   return dialect.isLowerBound === true ? `${dialect.name}-1.${dialect.version.slice("1.".length)}+` : nameOf(dialect);
 }
 
+/** `language` as exactly its release, which accepts nothing of later ones. */
+export function withoutLowerBound(language: Language): Language {
+  return language.endsWith("+") ? `${toolOf(language)}-1.${language.slice(language.indexOf(".") + 1, -1)}` : language;
+}
+
 export function toolOf(name: string): Tool {
   return name.startsWith("tofu") ? "tofu" : "terraform";
 }

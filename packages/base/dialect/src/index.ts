@@ -20,6 +20,7 @@ export {
   ownNameOf,
   toolOf,
   unknownDialectText,
+  withoutLowerBound,
 } from "./dialects.js";
 export type { FeatureReleases } from "./feature-releases.js";
 export { type Feature, featureReleases } from "./feature-rows.js";

@@ -17,6 +17,9 @@ export const languageAcceptanceRows: readonly string[] = [
 /**
  * The rows by which a later release accepts a configuration or a command line that an earlier one rejects, and those
  * that say what the new syntax does. A row that ends, such as `redundantNonsensitiveErrors`, is a dropped error.
+ *
+ * A row must not change what works in the earlier release. So `try` and `can` ignore these rows, and code that also
+ * rejects or reorders something asks `hasOwnFeature`.
  */
 export const acceptanceRows: readonly string[] = /* @__PURE__ */ languageAcceptanceRows.concat([
   "actions",

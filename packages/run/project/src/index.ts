@@ -50,6 +50,7 @@ export { missingWorkspaceWarnings } from "./init/missing-workspace.js";
 export { lacksProviders, needsInit } from "./init/needs-init.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { type CollectOptions, collectInputs } from "./inputs/collect-inputs.js";
+export { defersInputErrors } from "./inputs/early-inputs.js";
 export { givenValueProblems, readVariables } from "./inputs/read-variables.js";
 export { landformSwitch } from "./landform-switch.js";
 export { declaredBackend, settingsWith } from "./migration/declared-backend.js";

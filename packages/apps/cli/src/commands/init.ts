@@ -1,7 +1,7 @@
 import { hasErrors, traced } from "@landform/diagnostics";
 import { hasFeature, nameOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
-import { collectInputs, loadTests, type Project } from "@landform/project";
+import { collectInputs, defersInputErrors, loadTests, type Project } from "@landform/project";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
 import { withVariablePrompts } from "../ask-variable.js";
@@ -126,6 +126,10 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   }
   let opened = await openWithPresentModules(await projectOptions(context), values);
   if (await isEmpty(opened.project, values["test-directory"])) {
+    report(
+      context,
+      opened.diagnostics.filter(({ extra }) => extra?.kind === "onlyTofuFiles"),
+    );
     view.message("emptyDirectory");
     return 0;
   }
@@ -182,7 +186,7 @@ async function isEmpty(project: Project, testDirectory: string): Promise<boolean
 /** After a misspelled `-var-file`, the state must not migrate to the backend that the variables' defaults describe. */
 async function canReadVariables(context: CommandContext): Promise<boolean> {
   const { dialect, env, variables: options = [] } = context;
-  if (!hasFeature(dialect, "backendVariables")) return true;
+  if (!hasFeature(dialect, "backendVariables") || defersInputErrors(dialect)) return true;
   const sources = new Map<string, Uint8Array>();
   const { diagnostics } = await collectInputs({ directory: ".", env, options, sources });
   return !(hasErrors(diagnostics) && report(context, diagnostics, { sources: sourceLookup(sources) }));

@@ -16,8 +16,8 @@ export function keepingMarks(scope: Scope): Scope {
   if (table === undefined) return scope;
   const functions: FunctionTable = {
     ...table,
-    get(name) {
-      const found = table.get(name);
+    get(name, dialect) {
+      const found = table.get(name, dialect);
       if (found === undefined || !/^(?:core::)?nonsensitive$/.test(name)) return found;
       return { ...found, call: (args, type) => args[0] ?? found.call(args, type) };
     },

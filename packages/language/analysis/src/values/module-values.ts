@@ -262,8 +262,9 @@ function withEngineFunctions(table: FunctionTable): FunctionTable {
     call: () => dynamicUnknown,
   };
   return {
-    get: (name) =>
-      table.get(name) ?? (name.startsWith("provider::") || name === "landform::compute" ? unknownFunction : undefined),
+    get: (name, dialect) =>
+      table.get(name, dialect) ??
+      (name.startsWith("provider::") || name === "landform::compute" ? unknownFunction : undefined),
     names: () => table.names(),
   };
 }

@@ -58,7 +58,10 @@ export interface ProgramRuntime {
 /** For evaluating a module's expressions before planning, when its computations cannot run yet. */
 export function withProgramFunctions(table: FunctionTable, program: ProgramRuntime | undefined): FunctionTable {
   if (program === undefined) return table;
-  return { get: (name) => program.functions.get(name) ?? table.get(name), names: () => table.names() };
+  return {
+    get: (name, dialect) => program.functions.get(name) ?? table.get(name, dialect),
+    names: () => table.names(),
+  };
 }
 
 /** The call that fetched a module's package from outside of the project. */

@@ -33,8 +33,9 @@ export function namedDialectOf(scope: Scope | undefined): Dialect | undefined {
 }
 
 export function functionNamed(name: string, scope: Scope | undefined): CtyFunction | undefined {
+  const dialect = namedDialectOf(scope);
   for (let current = scope; current !== undefined; current = current.parent) {
-    const found = current.functions?.get(name);
+    const found = current.functions?.get(name, dialect);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -49,7 +49,8 @@ export interface ResolvedReference {
 }
 
 export interface FunctionTable {
-  get(name: string): CtyFunction | undefined;
+  /** `dialect` is that of the calling scope, which is stricter inside `try`. A table that wraps another must pass it on. */
+  get(name: string, dialect?: Dialect): CtyFunction | undefined;
   /** For suggestions. */
   names(): Iterable<string>;
   /** A more specific diagnostic than "There is no function named", if the table has one. */

@@ -7,6 +7,7 @@ import {
   dynamic,
   type FunctionError,
   functionError,
+  isFunctionError,
   isKnown,
   isNull,
   isWhollyKnown,
@@ -20,7 +21,7 @@ import {
   unknownValue,
   type Value,
 } from "@landform/cty";
-import { languageHas } from "@landform/dialect";
+import { languageHas, withoutLowerBound } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { formatText } from "./format.js";
@@ -40,7 +41,24 @@ function valuesParameter(dialect: Dialect, description: string): Parameter {
     description,
     allowNull: true,
     allowUnknown: true,
-    allowDynamic: languageHas(dialect, "formatUntypedNull") || !languageHas(dialect, "refinedUnknowns"),
+    allowDynamic: formatsUntypedNull(dialect),
+  };
+}
+
+function formatsUntypedNull(dialect: Dialect): boolean {
+  return languageHas(dialect, "formatUntypedNull") || !languageHas(dialect, "refinedUnknowns");
+}
+
+/** A later release rejects `format("%s", null)`, which is only unknown in an earlier one. A lower bound must not reject it. */
+export function withoutLaterErrors(fn: CtyFunction, dialect: Dialect): CtyFunction {
+  if (formatsUntypedNull(dialect) === formatsUntypedNull(withoutLowerBound(dialect))) return fn;
+  return {
+    ...fn,
+    call(args, type) {
+      const result = fn.call(args, type);
+      const hasUntypedValue = args.some((each) => each.type.kind === "dynamic");
+      return isFunctionError(result) && hasUntypedValue ? unknownValue(type) : result;
+    },
   };
 }
 

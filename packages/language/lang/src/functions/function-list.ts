@@ -9,7 +9,7 @@ import * as datetime from "./datetime.js";
 import * as encodings from "./encodings.js";
 import * as filesystem from "./filesystem.js";
 import { flatten } from "./flatten.js";
-import { formatFunction, formatlistFunction } from "./formatting.js";
+import { formatFunction, formatlistFunction, withoutLaterErrors } from "./formatting.js";
 import * as lazy from "./lazy.js";
 import * as list from "./list.js";
 import {
@@ -57,8 +57,8 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   // strings
   chomp: text.chomp,
   endswith: text.endswith,
-  format: ({ dialect }) => formattingText(formatFunction(dialect), dialect),
-  formatlist: ({ dialect }) => formattingText(formatlistFunction(dialect), dialect),
+  format: ({ dialect }) => formattingText(withoutLaterErrors(formatFunction(dialect), dialect), dialect),
+  formatlist: ({ dialect }) => formattingText(withoutLaterErrors(formatlistFunction(dialect), dialect), dialect),
   indent: text.indent,
   join: text.join,
   lower: ({ dialect }) => changingCase(text.lower, dialect),

@@ -1,5 +1,5 @@
 import type { CtyFunction } from "@landform/cty";
-import { toolOf } from "@landform/dialect";
+import { toolOf, withoutLowerBound } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { planTimestampFunction } from "./datetime.js";
 import type { FunctionContext, FunctionOptions } from "./function-context.js";
@@ -22,15 +22,19 @@ const coreNamespace = "core::";
 export function functionTable(options: FunctionOptions): FunctionTable {
   const { dialect } = options;
   const lists = functionLists(options);
-  const made = new Map<string, CtyFunction>();
+  const ownRelease = withoutLowerBound(dialect);
+  const madeForDialect = new Map<string, CtyFunction>();
+  const madeForOwnRelease = new Map<string, CtyFunction>();
   const table: FunctionTable = {
-    get(name) {
+    get(name, ofCaller) {
+      const followed = ofCaller === ownRelease ? ownRelease : dialect;
+      const made = followed === dialect ? madeForDialect : madeForOwnRelease;
       const baseName = name.startsWith(coreNamespace) ? name.slice(coreNamespace.length) : name;
       const known = made.get(baseName);
       if (known !== undefined) return known;
       const entry = lists.findLast((list) => Object.hasOwn(list, baseName))?.[baseName];
       if (entry === undefined) return undefined;
-      const plain = typeof entry === "function" ? entry(context) : entry;
+      const plain = typeof entry === "function" ? entry({ ...context, dialect: followed }) : entry;
       const advise = options.advice?.get(baseName);
       const fn = advise === undefined ? plain : { ...plain, advise };
       made.set(baseName, fn);

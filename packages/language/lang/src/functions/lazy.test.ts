@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { evaluated } from "./testing.js";
+import { evaluated, filesOf } from "./testing.js";
 
 describe("try and can", () => {
   it.each(
@@ -32,5 +32,19 @@ describe("convert", () => {
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { dialect: "tofu" })).toBe(want);
+  });
+});
+
+describe("a release that is only a lower bound", () => {
+  const files = filesOf({ inner: "${true || [][0]}", outer: '${try(templatefile("inner", {}), "fallback")}' });
+  it.each([
+    ["terraform-1.11.4+", "true || [][0]", "true"],
+    ["terraform-1.11.4+", "can(true || [][0])", "false"],
+    ["terraform-1.11.4+", "[element([1, 2], -1), try(element([1, 2], -1), 0)]", "[2, 0]"],
+    ["terraform-1.12.2+", "can(true || [][0])", "true"],
+    ["tofu-1.9.1+", 'templatefile("inner", {})', "true"],
+    ["tofu-1.9.1+", 'templatefile("outer", {})', '"fallback"'],
+  ])("%s computes %s as %s", (dialect, expression, want) => {
+    expect(evaluated(expression, { dialect, files })).toBe(want);
   });
 });

@@ -18,7 +18,7 @@ import {
   withMark,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, formatRange } from "@landform/diagnostics";
-import { languageHas } from "@landform/dialect";
+import { languageHas, withoutLowerBound } from "@landform/dialect";
 import {
   applyTypeDefaults,
   dialectOf,
@@ -27,6 +27,7 @@ import {
   expressionClosureOf,
   expressionClosureType,
   parseTypeConstraint,
+  type Scope,
   traversalsIn,
 } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
@@ -46,7 +47,7 @@ export const tryFunction: CtyFunction = defineFunction({
       if (waitsForReferences(closure)) return dynamicUnknown;
       const { expression, scope, warnings } = closure;
       const diags = new DiagnosticList();
-      const value = evaluate(expression, scope, diags);
+      const value = evaluate(expression, inOwnRelease(scope), diags);
       for (const found of diags.items) if (found.extra?.kind === "suspiciousInput") warnings?.add(asWarning(found));
       const refusals = diags.items.filter(isRefusal);
       for (const refusal of refusals) warnings?.add(refusal);
@@ -59,6 +60,13 @@ export const tryFunction: CtyFunction = defineFunction({
     return functionError(`every argument failed:\n${list}\nAdd a fallback, such as null, as the last argument`);
   },
 });
+
+/** Where errors are caught, accepting what only a later release accepts would change the result. */
+function inOwnRelease(scope: Scope | undefined): Scope | undefined {
+  const dialect = dialectOf(scope);
+  const ownRelease = withoutLowerBound(dialect);
+  return scope === undefined || ownRelease === dialect ? scope : { parent: scope, dialect: ownRelease };
+}
 
 /** Otherwise `try(jsondecode(file(...)), {})` would silently ignore a file that only has a byte order mark. */
 function asWarning(diagnostic: Diagnostic): Diagnostic {
@@ -96,7 +104,7 @@ export const can: CtyFunction = defineFunction({
     if (waitsForReferences(closure)) return unknownValue(bool);
     const { expression, scope, warnings } = closure;
     const diags = new DiagnosticList();
-    const value = evaluate(expression, scope, diags);
+    const value = evaluate(expression, inOwnRelease(scope), diags);
     for (const refusal of diags.items.filter(isRefusal)) warnings?.add(refusal);
     if (diags.hasErrors) return falseValue;
     return isWhollyKnown(value) ? trueValue : unknownValue(bool);

@@ -76,5 +76,11 @@ function readText(context: TemplateContext, path: string, marks: Marks): string 
 /** A table in which the template functions know that they are inside another one. */
 function functionsInside(context: TemplateContext, depth: number, recursion: TemplateRecursion): FunctionTable {
   if (toolOf(context.dialect) !== "tofu") return replacing(context.functions, refusals);
-  return replacing(context.functions, new Map([["templatefile", templatefileAt(context, depth + 1, recursion)]]));
+  return {
+    ...context.functions,
+    get: (name, dialect = context.dialect) =>
+      name === "templatefile" || name === "core::templatefile"
+        ? templatefileAt({ ...context, dialect }, depth + 1, recursion)
+        : context.functions.get(name, dialect),
+  };
 }

@@ -31,7 +31,7 @@ export function traceable(template: CtyFunction): CtyFunction {
 export function replacing(functions: FunctionTable, others: ReadonlyMap<string, CtyFunction>): FunctionTable {
   return {
     ...functions,
-    get: (name) => others.get(name.replace(/^core::/, "")) ?? functions.get(name),
+    get: (name, dialect) => others.get(name.replace(/^core::/, "")) ?? functions.get(name, dialect),
   };
 }
 

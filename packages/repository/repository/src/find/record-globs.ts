@@ -5,8 +5,8 @@ import type { FunctionTable } from "@landform/hcl";
 export function functionsRecordingGlobs(table: FunctionTable, record: (...parts: string[]) => void): FunctionTable {
   return {
     names: () => table.names(),
-    get(name) {
-      const found = table.get(name);
+    get(name, dialect) {
+      const found = table.get(name, dialect);
       if (found === undefined || !/^(?:core::)?fileset$/.test(name)) return found;
       return {
         ...found,

@@ -13,13 +13,9 @@ export type FileCallHandler = (call: FileCall) => Value | FunctionError;
 
 /** `functions` in which those that read files pass their results through `handle`. */
 export function interceptFileCalls(functions: FunctionTable, handle: FileCallHandler): FunctionTable {
-  const found = new Map<string, CtyFunction>();
-  const get = (name: string): CtyFunction | undefined => {
-    const known = found.get(name);
-    if (known !== undefined) return known;
-    const fn = functions.get(name);
-    if (fn !== undefined) found.set(name, readsFiles.test(name) ? intercepted(name, fn, handle) : fn);
-    return found.get(name);
+  const get: FunctionTable["get"] = (name, dialect) => {
+    const fn = functions.get(name, dialect);
+    return fn !== undefined && readsFiles.test(name) ? intercepted(name, fn, handle) : fn;
   };
   return { ...functions, get };
 }

@@ -49,8 +49,8 @@ export function functionsFor(
 
 function observed(table: FunctionTable, { onFunctionCall }: OperationContext): FunctionTable {
   if (onFunctionCall === undefined) return table;
-  const get = (name: string): CtyFunction | undefined => {
-    const fn = table.get(name);
+  const get: FunctionTable["get"] = (name, dialect) => {
+    const fn = table.get(name, dialect);
     if (fn === undefined) return undefined;
     const call: CtyFunction["call"] = (args, type) => {
       const result = fn.call(args, type);

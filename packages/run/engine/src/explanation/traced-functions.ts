@@ -7,8 +7,9 @@ import { type FunctionOptions, functionTable } from "@landform/lang";
 export function tracedFunctions(options: FunctionOptions): FunctionTable {
   const cached = memoize(withCache);
   const restricted = (table: FunctionTable): FunctionTable => ({
-    get(name) {
-      const found = unavailable.test(name) || (usesDisk.test(name) && !options.files) ? undefined : table.get(name);
+    get(name, dialect) {
+      const found =
+        unavailable.test(name) || (usesDisk.test(name) && !options.files) ? undefined : table.get(name, dialect);
       if (found === undefined) return unknownFunction;
       return /^file|^(?:yaml|json|csv)decode$/.test(name) ? cached(found) : found;
     },

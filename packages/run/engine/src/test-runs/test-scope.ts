@@ -15,7 +15,7 @@ import { evaluate, type FunctionTable, parseExpression, type Scope } from "@land
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
 import { type RunOutputs, resolveRun } from "./resolve-run.js";
-import { isAvailable, variableGroups, warnOfUndeclared } from "./variable-references.js";
+import { isAvailable, prefersGiven, variableGroups, warnOfUndeclared } from "./variable-references.js";
 
 export interface TestVariablesInput {
   readonly file: TestFile;
@@ -59,6 +59,7 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink, 
     values.set(name, value.value);
     set.set(name, value.value);
   }
+  const preferredInFile = [...set].filter(([name]) => prefersGiven(input, name));
   for (const [name, variable] of file.declaredVariables) {
     if (file.variables.has(name)) continue;
     const raw = given.get(name);
@@ -74,7 +75,8 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink, 
   for (const { place, variables, isOptional } of variableGroups(input)) {
     const reported = place === "file" ? ofFile : diags;
     const problems = isOptional ? new DiagnosticList() : reported;
-    const inPlace = isStrict ? testScope(new Map(set), input) : scope;
+    const visible = place === "file" ? [...set, ...preferredInFile] : set;
+    const inPlace = isStrict ? testScope(new Map(visible), input) : scope;
     const evaluated = Array.from(variables, ([name, expression]) => {
       if (isStrict && !isAvailable(expression, { place, run, file, set, outputs: input.outputs, dialect }, problems)) {
         return undefined;

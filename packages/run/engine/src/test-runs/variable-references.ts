@@ -2,7 +2,7 @@ import { formatReference, type Reference } from "@landform/addrs";
 import type { TestFile, TestRun } from "@landform/config";
 import { asMap, asString, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { type Dialect, hasFeature, hasOwnFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { errorAt, warningAt } from "../diagnostics.js";
@@ -100,6 +100,8 @@ const invalid = "Invalid reference";
 interface VariablesOfRun {
   readonly file: TestFile;
   readonly run: TestRun;
+  /** The variables that have a value from outside the test file. */
+  readonly given: { has(name: string): boolean };
   readonly declared: { has(name: string): boolean; keys(): Iterable<string> };
   readonly dialect: Dialect;
 }
@@ -135,19 +137,28 @@ export function variableGroups(input: VariablesOfRun): readonly VariableGroup[] 
   ];
 }
 
+/**
+ * Whether `var.NAME` in a file's `variables` is the value from outside, even if that block sets NAME too. It is in releases
+ * whose file variables cannot see each other. A file with `variable` blocks is written for a later one.
+ */
+export function prefersGiven({ file, given, dialect }: VariablesOfRun, name: string): boolean {
+  return given.has(name) && file.declaredVariables.size === 0 && !hasOwnFeature(dialect, "testFileVariables");
+}
+
 /** In a cycle, one variable comes before another that it refers to, which is then reported as unavailable. */
-function inDependencyOrder({ file, run, declared, dialect }: VariablesOfRun): readonly VariableGroup[] {
+function inDependencyOrder(input: VariablesOfRun): readonly VariableGroup[] {
+  const { file, run, dialect } = input;
   const groups: VariableGroup[] = [];
   const seen = new Set<string>();
   const visit = (name: string): void => {
     const expression = file.variables.get(name);
     if (expression === undefined || seen.has(name)) return;
     seen.add(name);
-    variableNamesIn([expression], dialect).forEach(visit);
+    for (const other of variableNamesIn([expression], dialect)) if (!prefersGiven(input, other)) visit(other);
     groups.push({ place: "file", variables: [[name, expression]] });
   };
   variableNamesIn([...run.variables.values()], dialect).forEach(visit);
-  for (const name of namesNeeded({ file, run, declared, dialect })) if (!run.variables.has(name)) visit(name);
+  for (const name of namesNeeded(input)) if (!run.variables.has(name)) visit(name);
   const required = groups.splice(0);
   variableNamesIn(providerExpressions(file), dialect).forEach(visit);
   return [...required, ...groups.map((group) => ({ ...group, isOptional: true }))];

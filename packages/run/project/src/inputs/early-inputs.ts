@@ -7,7 +7,7 @@ import {
   type VariableConfig,
 } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { type Dialect, hasFeature, hasOwnFeature } from "@landform/dialect";
 import type { ProjectOptions } from "../project-options.js";
 import { collectInputs } from "./collect-inputs.js";
 import { VariableQuestions } from "./variable-questions.js";
@@ -26,10 +26,33 @@ export interface EarlyInputs {
  * configuration that is not on disk, no variables files are read unless the options name them.
  */
 export async function earlyInputs(options: ProjectOptions, names?: readonly string[]): Promise<EarlyInputs> {
-  return hasFeature(options.dialect, "earlyVariables") ? givenInputs(options, names) : nothingGiven;
+  const { dialect } = options;
+  if (!hasFeature(dialect, "earlyVariables")) return nothingGiven;
+  const inputs = await givenInputs(options, names);
+  return defersInputErrors(dialect) ? withDeferredErrors(inputs) : inputs;
 }
 
-/** The same in any dialect. */
+/** Whether the team may run a release that loads a configuration without reading variable files. */
+export function defersInputErrors(dialect: Dialect): boolean {
+  return dialect.isLowerBound === true && !hasOwnFeature(dialect, "earlyVariables");
+}
+
+/**
+ * Report the errors of variable files only when a variable is read. A default is no way out, since the broken file may
+ * override it. For the same reason the errors are refusals, which `try` and `can` do not catch.
+ */
+function withDeferredErrors(inputs: EarlyInputs): EarlyInputs {
+  const refusals = inputs.diagnostics
+    .filter(({ severity }) => severity === "error")
+    .map((error): Diagnostic => ({ ...error, extra: { kind: "refusedCall" } }));
+  const refuse: EarlyInputs["rootInputs"] = (_variable, diags) => {
+    for (const refusal of refusals) diags.add(refusal);
+    return undefined;
+  };
+  return { ...inputs, rootInputs: refusals.length > 0 ? refuse : inputs.rootInputs, diagnostics: [] };
+}
+
+/** Read the values of the root variables in any dialect. */
 export async function givenInputs(
   options: ProjectOptions,
   names?: readonly string[],

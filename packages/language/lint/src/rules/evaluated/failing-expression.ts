@@ -110,8 +110,8 @@ function certainValues({ root, surroundings }: AnalyzedModule, environment: Envi
 function withoutFiles(table: FunctionTable): FunctionTable {
   return {
     names: () => table.names(),
-    get(name) {
-      const found = table.get(name);
+    get(name, dialect) {
+      const found = table.get(name, dialect);
       const readsFiles = found !== undefined && callsFileFunction(`${name}(`);
       return readsFiles ? { ...found, returnType: () => dynamic, call: () => dynamicUnknown } : found;
     },
