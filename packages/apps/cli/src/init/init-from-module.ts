@@ -18,6 +18,7 @@ export async function initFromModule(context: CommandContext, view: InitView, so
     dialect,
     env,
     ...(cliConfig && { cliConfig }),
+    log: context.log,
     onEvent: view.module,
   });
   if (report(context, diagnostics, { sources: lookup })) return false;

@@ -39,8 +39,8 @@ export interface RunnerOptions extends UnitCommand {
 
 /** The options for requests to registries and other hosts of sources. */
 export function hostOptions(
-  { dialect, signal, cliConfig, sharedSources }: RunnerOptions,
+  { dialect, signal, cliConfig, sharedSources, project }: RunnerOptions,
   env: ProcessEnvironment,
 ): FetchOptions {
-  return { dialect, env, signal, downloads: sharedSources, ...(cliConfig && { cliConfig }) };
+  return { dialect, env, signal, downloads: sharedSources, log: project(dialect).log, ...(cliConfig && { cliConfig }) };
 }

@@ -9,7 +9,7 @@ import {
   type RegistryModuleSource,
   satisfies,
 } from "@landform/addrs";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { DiagnosticSink, Log } from "@landform/diagnostics";
 import {
   chooseModuleVersion,
   emptyCliConfig,
@@ -37,6 +37,7 @@ type RegistryPackage = Extract<SourcePackage, { readonly kind: "registry" }>;
 export interface FetchOptions extends ServiceHostsOptions {
   /** Has the packages that other units or commits have fetched. */
   readonly downloads?: SharedDownloads | undefined;
+  readonly log?: Log | undefined;
 }
 
 interface Download {
@@ -194,8 +195,8 @@ export async function fetchPackage(
   return problem ?? (location.kind === "direct" ? target : path.join(target, location.source.subdirectory));
 }
 
-function moduleSources(hosts: ServiceHosts, { env, signal, downloads }: FetchOptions): ModuleSources {
-  return new ModuleSources(hosts, env, signal, undefined, downloads);
+function moduleSources(hosts: ServiceHosts, { env, signal, downloads, log }: FetchOptions): ModuleSources {
+  return new ModuleSources(hosts, env, signal, undefined, downloads, log);
 }
 
 /** The source's exact version, or else the newest release that its constraint allows. */

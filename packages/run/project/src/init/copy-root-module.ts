@@ -7,6 +7,7 @@ import {
   DiagnosticList,
   fileProblem,
   hasErrors,
+  type Log,
   type SourceLookup,
   type SourceRange,
   type WithDiagnostics,
@@ -35,6 +36,7 @@ export interface CopyRequest {
   readonly dialect: Dialect;
   readonly env: ProcessEnvironment;
   readonly cliConfig?: CliConfig;
+  readonly log?: Log;
   readonly onEvent?: (event: ModuleEvent) => void;
 }
 
@@ -69,6 +71,7 @@ export async function copyRootModule(request: CopyRequest): Promise<CopiedModule
     installed: new Map(),
     folder: folderName,
     mayFetch: true,
+    ...(request.log && { log: request.log }),
     ...(request.cliConfig && { cliConfig: request.cliConfig }),
     onEvent: (event) => {
       const below = event.path.slice(1);

@@ -18,7 +18,7 @@ import type { ProcessEnvironment } from "@landform/system";
 import type { ProjectOptions } from "../project-options.js";
 import { findBackendHost } from "./backend-host.js";
 
-export interface ModuleInstallOptions extends Pick<ProjectOptions, "lockDirectory" | "files"> {
+export interface ModuleInstallOptions extends Pick<ProjectOptions, "lockDirectory" | "files" | "log"> {
   readonly dialect: Dialect;
   /** The root module's directory, relative to the process's working directory. */
   readonly directory?: string;
@@ -62,7 +62,9 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
     directory: path.isAbsolute(folder) ? folder : path.join(parent, folder),
     installed: options.installed ?? (await readModuleManifest(dataDirectory.modulesManifest, directory)).value,
     ...(upgrade !== undefined && { upgrade }),
-    ...(hosts && { sources: new ModuleSources(hosts, env, signal, options.onDownload, options.downloads) }),
+    ...(hosts && {
+      sources: new ModuleSources(hosts, env, signal, options.onDownload, options.downloads, options.log),
+    }),
     ...(onEvent && { onEvent }),
   });
 }

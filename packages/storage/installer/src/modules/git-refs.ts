@@ -61,9 +61,16 @@ async function askForRefs(
   if (url === undefined) return fetchProblem(`invalid source string: ${publicAddress(address)}`);
   const argv = [...command, "--", repositoryOf(url)];
   const result = await withTemporaryDirectory((directory) =>
-    withGitEnvironment(url, path.join(directory, "key"), env, (own) =>
-      runProgram(git, argv, { env: own, signal, mayPrompt: true }),
-    ),
+    withGitEnvironment(url, path.join(directory, "key"), env, async (own) => {
+      const options = { env: own, signal, mayPrompt: true };
+      // The user's settings under `includeIf "gitdir:..."` apply only inside a repository, so that is tried first.
+      const inside = await runProgram(git, argv, options);
+      if (inside.kind === "notStarted" || inside.failure === undefined || signal?.aborted) return inside;
+      // A clone ignores the repository's own settings, such as a job's token that the server refuses.
+      // Git works without a repository if it is given a directory that is none.
+      const outside = await runProgram(git, [`--git-dir=${directory}`, ...argv], options);
+      return outside.kind !== "notStarted" && outside.failure === undefined ? outside : inside;
+    }),
   );
   if (isFetchProblem(result)) return result;
   if (result.kind === "notStarted") return fetchProblem(`error running ${git}: ${result.message}`);

@@ -1,5 +1,6 @@
 import { open } from "node:fs/promises";
 import type { RegistryModuleSource } from "@landform/addrs";
+import type { Log } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { discardBody, type HttpAnswer, isHttpProblem } from "@landform/http";
 import type { ProcessEnvironment } from "@landform/system";
@@ -66,10 +67,11 @@ export class ModuleSources {
     signal?: AbortSignal,
     onDownload?: DownloadListener,
     shared?: SharedDownloads,
+    log?: Log,
   ) {
     this.registry = new ModuleRegistry(hosts, shared?.moduleRegistry(hosts));
     this.#store = new PackageStore(shared);
-    this.#cache = ModuleCache.open({ env, signal });
+    this.#cache = ModuleCache.open({ env, signal, log });
     this.#contents = shared?.moduleContents ?? new Map();
     this.#env = env;
     this.#signal = signal;
@@ -128,7 +130,8 @@ export class ModuleSources {
     const known = cache.releaseOf(nameOf(release));
     if (known === undefined) return undefined;
     const take = async (staging: string) =>
-      (await cache.takeLocked(known.origin, hash, staging)) ?? fetchProblem("not cached");
+      (await cache.takeRelease(nameOf(release), known.origin, { hash, commit: pin.commit }, staging)) ??
+      fetchProblem("not cached");
     const problem = await this.#placePinned(`cached ${known.origin}`, target, pin, take);
     return problem === undefined ? known.subdirectory : undefined;
   }

@@ -10,6 +10,7 @@ import process from "node:process";
 import { dialects } from "@landform/dialect";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ServiceHosts } from "../../services/service-hosts.js";
+import { listRemoteRefs } from "../git-refs.js";
 import { ModuleSources } from "../module-sources.js";
 
 /** A repository with the tag `v1`, and a cache. `install` is one `init` of a new root. */
@@ -36,7 +37,17 @@ function setUp() {
   fs.writeFileSync(at("repository/.hg/committed"), "");
   const first = commit("first");
   const env = { ...process.env, LANDFORM_MODULE_CACHE_DIR: at("cache") };
-  const sources = () => new ModuleSources(new ServiceHosts({ dialect: dialects.terraform, env }), env);
+  const logged = [];
+  const log = { debug: (line) => logged.push(line) };
+  const sources = () =>
+    new ModuleSources(
+      new ServiceHosts({ dialect: dialects.terraform, env }),
+      env,
+      undefined,
+      undefined,
+      undefined,
+      log,
+    );
   const install = async (address, pin?) => {
     const directory = path.join(fs.mkdtempSync(at("root-")), "module");
     const onFetched = vi.fn();
@@ -62,6 +73,7 @@ function setUp() {
     git,
     commit,
     first,
+    logged,
     sources,
     install,
     cachedFiles,
@@ -134,6 +146,58 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
     removeRepository();
     expect(await sources().takeCachedRelease({ module, version: "1.0.0" }, at("two/module"), pin)).toBe("inner");
     expect(await sources().takeCachedRelease({ module, version: "2.0.0" }, at("three/module"), pin)).toBeUndefined();
+  });
+
+  it.each(["address", "registry"])("finds a locked commit by its %s, although another has its hash", async (way) => {
+    const { url, install, sources, at, git, first, removeRepository } = setUp();
+    const module = { hostname: "example.com", namespace: "a", name: "b", targetSystem: "c" };
+    const release = { module, version: "1.0.0" };
+    await sources().fetchRelease(release, { kind: "indirect", source: { address: url, subdirectory: "" } }, at("a/m"));
+    const { hash } = (await install(url, {})).content;
+    fs.chmodSync(at("repository/run.sh"), 0o644);
+    git("commit", "-qam", "mode");
+    const second = git("rev-parse", "HEAD");
+    const isExecutable = async (commit) => {
+      const directory = path.join(fs.mkdtempSync(at("root-")), "module");
+      const pin = { hash, commit, onFetched: () => {} };
+      const isCached = way === "registry" && (await sources().takeCachedRelease(release, directory, pin)) !== undefined;
+      if (!isCached) await sources().fetch(url, directory, pin);
+      return (fs.statSync(`${directory}/run.sh`).mode & 0o100) !== 0;
+    };
+    expect(await isExecutable(second)).toBe(false);
+    removeRepository();
+    expect([await isExecutable(first), await isExecutable(second)]).toEqual([true, false]);
+  });
+
+  it("lists refs outside a checkout whose own settings make that fail", async () => {
+    const { url, install, at, env } = setUp();
+    execFileSync("git", ["init", "-q", at("checkout")]);
+    execFileSync("git", ["-C", at("checkout"), "config", `url.file://${at("nowhere")}.insteadOf`, url.slice(5)]);
+    const git = execFileSync("sh", ["-c", "command -v git"]).toString().trim();
+    fs.mkdirSync(at("bin"));
+    const script = `#!/bin/sh\ncase "$*" in *ls-remote*) cd '${at("checkout")}';; esac\nexec '${git}' "$@"\n`;
+    fs.writeFileSync(at("bin/git"), script, { mode: 0o755 });
+    env.PATH = `${at("bin")}:${env.PATH}`;
+    await install(`${url}?ref=v1`);
+    expect(await install(`${url}?ref=v1`)).toMatchObject({ text: "first", isClone: false });
+    expect([...(await listRemoteRefs(url, env)).tags.keys()]).toEqual(["v1"]);
+  });
+
+  it("logs the reason for each miss, and no hit", async () => {
+    const { url, install, commit, first, logged, removeRepository } = setUp();
+    await install(`${url}?ref=v1`);
+    await install(`${url}?ref=v1`);
+    const second = commit("second");
+    await install(`${url}?ref=v1`);
+    await install(`${url}?ref=v1`, { hash: "m1:other", commit: first });
+    removeRepository();
+    await install(`${url}?ref=v1`);
+    expect(logged.map((line) => line.replace(/^Module cache: miss for \S+repository at v1, because /, ""))).toEqual([
+      "this address is not cached for this umask and these Git settings",
+      `the commit ${second} is not cached for this umask and these Git settings`,
+      "its cached files do not have the locked hash",
+      "git ls-remote failed, also outside any repository",
+    ]);
   });
 
   it("asks a registry whether its own archive has changed", async () => {

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import type { Log } from "@landform/diagnostics";
 import type { ProcessEnvironment } from "@landform/system";
 import { type Checkout, checkoutIn, checkoutSettings, recordCheckout } from "../git-checkout.js";
 import { gitRefOf, withoutRef } from "../git-refs.js";
@@ -10,6 +11,7 @@ import { packageHash } from "../locks/package-content.js";
 import { publicAddress } from "../package-url.js";
 import { linksOfArchive } from "../unpack-archive.js";
 import { CacheFolder, digestOfName, type RecordName } from "./cache-folder.js";
+import { type CacheMiss, cacheMiss, isCacheMiss, loggedName, notCached } from "./cache-miss.js";
 import { type Remote, type Revision, type RevisionOptions, revisionOf } from "./revision.js";
 import { hashPackage } from "./stored-package.js";
 
@@ -20,6 +22,15 @@ interface PackageRecord extends Revision {
   readonly links: readonly (readonly [string, string])[];
 }
 
+interface Lock extends PackagePin {
+  readonly hash: string;
+}
+
+interface CacheOptions extends RevisionOptions {
+  /** Receives the reason for each miss. */
+  readonly log?: Log | undefined;
+}
+
 /** Where a registry said that a release is. */
 export interface ReleaseRecord {
   /** See `originOf`. */
@@ -28,22 +39,22 @@ export interface ReleaseRecord {
 }
 
 /**
- * The packages in `LANDFORM_MODULE_CACHE_DIR`. One is found by a lock's hash or by a commit. The record of an address only
+ * The packages in `LANDFORM_MODULE_CACHE_DIR`. One is found by its commit, or else by a lock's hash. The record of an address only
  * says what it gave last, so the server is asked whether that still holds. A cache that fails only costs the download.
  */
 export class ModuleCache {
   readonly #folder: CacheFolder;
-  readonly #options: RevisionOptions;
+  readonly #options: CacheOptions;
   #gitSettings: Promise<string> | undefined;
   #cleaning: Promise<void> | undefined;
 
-  private constructor(directory: string, options: RevisionOptions) {
+  private constructor(directory: string, options: CacheOptions) {
     this.#folder = new CacheFolder(directory);
     this.#options = options;
   }
 
   /** Undefined unless the environment names a cache. */
-  static open(options: RevisionOptions): ModuleCache | undefined {
+  static open(options: CacheOptions): ModuleCache | undefined {
     const directory = options.env.LANDFORM_MODULE_CACHE_DIR;
     return directory ? new ModuleCache(directory, options) : undefined;
   }
@@ -51,24 +62,16 @@ export class ModuleCache {
   /** Copy what a download would give to `to`, whose parent is new. Undefined if that is not cached. */
   async take(remote: Remote, to: string, { hash, commit }: PackagePin = {}): Promise<FetchedContent | undefined> {
     const { address } = remote;
-    if (hash !== undefined) {
-      const sameAddress = await this.takeLocked(originOf(address), hash, to);
-      return (
-        sameAddress ??
-        (commit === undefined ? undefined : this.#copy(await this.#read(byCommit(address, commit), to), to, hash))
-      );
-    }
-    const last = await this.#read(byAddress(address), to);
-    const now =
-      commit === undefined ? await revisionOf(remote, last, this.#options) : { checkout: { commit, isBranch: false } };
-    if (now?.checkout === undefined) return now && this.#copy(last, to);
-    const record = await this.#read(byCommit(address, now.checkout.commit), to);
-    return this.#copy(record && { ...record, checkout: now.checkout }, to);
+    const record =
+      hash === undefined
+        ? await this.#findCurrent(remote, commit, to)
+        : await this.#findLocked(originOf(address), { hash, commit }, to);
+    return this.#logMiss(loggedName(address), await this.#copy(record, to, hash));
   }
 
-  /** The same for the package that has a lock's `hash`. It makes no request. */
-  async takeLocked(origin: string, hash: string, to: string): Promise<FetchedContent | undefined> {
-    return this.#copy(await this.#read(byHash(origin, hash), to), to, hash);
+  /** The same for a locked release, whose package is at `origin`. It makes no request. */
+  async takeRelease(release: string, origin: string, lock: Lock, to: string): Promise<FetchedContent | undefined> {
+    return this.#logMiss(release, await this.#copy(await this.#findLocked(origin, lock, to), to, lock.hash));
   }
 
   /** Keep the package that has just been downloaded to `directory`. `pinned` is what `fetchPinned` has found. */
@@ -84,7 +87,8 @@ export class ModuleCache {
       await this.#folder.addPackage(found);
       const record: PackageRecord = { digest: found.digest, links: [...links], checkout, etag };
       const names = [byHash(originOf(address), packageHash(found.files, links)), byAddress(address)];
-      if (checkout !== undefined && gitRefOf(address) !== undefined) names.push(byCommit(address, checkout.commit));
+      if (checkout !== undefined && gitRefOf(address) !== undefined)
+        names.push(byCommit(originOf(address), checkout.commit));
       const settings = await this.#settingsAt(directory);
       await Promise.all(names.map((name) => this.#folder.writeRecord([...name, ...settings], record)));
     } catch {
@@ -102,6 +106,35 @@ export class ModuleCache {
     return this.#folder.writeRecord(["release", release], { origin: originOf(address), subdirectory });
   }
 
+  /** A hash ignores file modes and line ends, so two commits can share one. A lock's commit therefore decides. */
+  async #findLocked(origin: string, { hash, commit }: Lock, to: string): Promise<PackageRecord | CacheMiss> {
+    const sameHash = await this.#read(byHash(origin, hash), to);
+    if (commit === undefined) return sameHash ?? notCached("the locked hash");
+    // An address that only redirects to Git has no record by commit.
+    if (sameHash?.checkout?.commit === commit) return sameHash;
+    return (await this.#read(byCommit(origin, commit), to)) ?? notCached(`the locked commit ${commit}`);
+  }
+
+  /** The record of the `preferred` commit, or else of what the server has now. */
+  async #findCurrent(remote: Remote, preferred: string | undefined, to: string): Promise<PackageRecord | CacheMiss> {
+    const last = await this.#read(byAddress(remote.address), to);
+    const now =
+      preferred === undefined
+        ? await revisionOf(remote, last, this.#options)
+        : { checkout: { commit: preferred, isBranch: false } };
+    if (isCacheMiss(now)) return now;
+    const { checkout } = now;
+    if (checkout === undefined) return last ?? notCached("this address");
+    const record = await this.#read(byCommit(originOf(remote.address), checkout.commit), to);
+    return record ? { ...record, checkout } : notCached(`the commit ${checkout.commit}`);
+  }
+
+  #logMiss(name: string, result: FetchedContent | CacheMiss): FetchedContent | undefined {
+    if (!isCacheMiss(result)) return result;
+    this.#options.log?.debug?.(`Module cache: miss for ${name}, because ${result.reason}`);
+    return undefined;
+  }
+
   async #read(name: RecordName, to: string): Promise<PackageRecord | undefined> {
     return this.#folder.readRecord([...name, ...(await this.#settingsAt(to))]);
   }
@@ -113,13 +146,14 @@ export class ModuleCache {
     return [mode, await this.#gitSettings];
   }
 
-  async #copy(record: PackageRecord | undefined, to: string, locked?: string): Promise<FetchedContent | undefined> {
-    const copy = record && (await this.#folder.copyPackage(record.digest, to));
-    if (record === undefined || copy === undefined) return undefined;
+  async #copy(record: PackageRecord | CacheMiss, to: string, locked?: string): Promise<FetchedContent | CacheMiss> {
+    if (isCacheMiss(record)) return record;
+    const copy = await this.#folder.copyPackage(record.digest, to);
+    if (copy === undefined) return cacheMiss("its cached files are missing or damaged");
     const hash = packageHash(copy.files, new Map(record.links));
     if (locked !== undefined && hash !== locked) {
       await rm(to, { recursive: true, force: true });
-      return undefined;
+      return cacheMiss("its cached files do not have the locked hash");
     }
     if (record.checkout !== undefined) await recordCheckout(to, record.checkout);
     await this.#deleteUnused();
@@ -155,8 +189,8 @@ function byHash(origin: string, hash: string): RecordName {
   return ["hash", origin, hash];
 }
 
-function byCommit(address: string, commit: string): RecordName {
-  return ["commit", originOf(address), commit];
+function byCommit(origin: string, commit: string): RecordName {
+  return ["commit", origin, commit];
 }
 
 function byAddress(address: string): RecordName {
