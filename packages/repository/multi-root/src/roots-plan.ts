@@ -92,7 +92,7 @@ export interface RootPlan {
   readonly findings: readonly Diagnostic[];
 }
 
-/** A link is a place where another root's values enter: a data source with all its outputs, or a variable with one. */
+/** A link is a place where another root's values enter: a data source with all its outputs, a variable with one, or a unit's dependency. */
 export type RootLink = {
   /** The name of the root that supplies the value. Empty if it is not a single root of this run. */
   readonly root: string;
@@ -112,6 +112,8 @@ export type RootLink = {
       /** Whether only the value's elements are secret, and its keys are not. */
       readonly hasPlainKeys?: boolean;
     }
+  // The outputs reach the unit's configuration. The variables that take a secret from there have their own links.
+  | { readonly kind: "dependency" }
 );
 
 /** Validates a link that has been read from a file. */
@@ -120,7 +122,7 @@ export function isRootLink(link: unknown): link is RootLink {
   const outputs = { secretOutputs: optional(list(text)), nullOutputs: optional(list(object({ name: text }))) };
   const hasKind = either(
     object({ kind: oneOf("remoteState"), address: text }),
-    object({ kind: oneOf("variable"), variable: text, output: text }),
+    either(object({ kind: oneOf("variable"), variable: text, output: text }), object({ kind: oneOf("dependency") })),
   );
   return object({ root: text, ...outputs })(link) && hasKind(link);
 }

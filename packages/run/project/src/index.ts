@@ -93,6 +93,7 @@ export {
 } from "./plain-values.js";
 export { discardedPlanDetail, discardSavedPlan, isDiscardedPlan } from "./plan/discard-plan.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
+export { findReceivedSecrets, findUnreadSecrets } from "./plan/find-received-secrets.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges } from "./plan/hidden-keys.js";
 export { otherPlanFileDetail } from "./plan/other-plan-files.js";
@@ -117,6 +118,7 @@ export {
 export { planSchemas } from "./plan/plan-schemas.js";
 export { checkPlanInputs, ignoredEnvironment, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
 export { separateFoldersAdvice } from "./plan/shared-builds.js";
+export { shownPlan } from "./plan/shown-plan.js";
 export { programLoader, synthProject, writeProjectTypes, writeSharedTypes } from "./programs/lazy-programs.js";
 export { ownBackend, type Project, withBackend } from "./project.js";
 export type { DeclaredBase, DeclaredStage, FindStage, ProjectOptions } from "./project-options.js";
@@ -214,7 +216,6 @@ export type { AskVariable, VariableOption } from "./variable-option.js";
 export { appliedSummary } from "./views/applied-summary.js";
 export { causeSteps } from "./views/cause-steps.js";
 export { deferredBlocks, deferredLine, nextRoundLine } from "./views/deferred-note.js";
-export { findReceivedSecrets } from "./views/find-received-secrets.js";
 export {
   holdsSecret,
   secretInConfiguration,

@@ -28,6 +28,11 @@ export interface StateMarks {
   shownKey(key: string, block: string, root: ModuleNode): string;
   /** The root takes a secret today, and its state has been written without a record of where secrets are. */
   readonly lacksRecord: boolean;
+  /**
+   * Whether the state of a plan lacks that record, while a dependency, input or remote state has a secret output.
+   * The root need not use the output, since it may have done so before an edit.
+   */
+  mayHoldUnmarkedSecrets(origin: SavedMarks): boolean;
 }
 
 /** The record of marks that was stored when a plan was made, and the state's snapshot at that time. */

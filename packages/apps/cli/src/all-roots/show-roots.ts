@@ -85,7 +85,7 @@ async function showDiffs(context: Job["context"], plan: RootsPlan, reviewed: rea
     if (shown === undefined || own.some(({ complete }) => complete.includes(name))) continue;
     const schemas = await planSchemas(shown.project, shown.plan);
     const options = { beforeSummary: true, omitted: new Set(own.flatMap(({ addresses }) => addresses)) };
-    const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect }, options);
+    const text = planText(shown, schemas, { ...context, dialect: shown.project.dialect }, options);
     printWithoutKeys(context, `\n${style.bold(`=== ${escapeLine(name)} ===`)}\n${text}`, shown.project);
   }
 }

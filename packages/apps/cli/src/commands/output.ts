@@ -10,7 +10,7 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { readOutputs } from "../read-state.js";
 import { rawText } from "../views/raw-text.js";
-import { refusesSecret } from "../views/refuse-secret.js";
+import { allOutputsAdvice, refusesSecret } from "../views/refuse-secret.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
@@ -41,7 +41,7 @@ export const output: Command = {
     if (outputs === undefined) return 1;
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
     if (name === undefined && writeJson !== undefined) {
-      if (refusesSecret(context, () => secretInOutputs(outputs))) return 1;
+      if (refusesSecret(context, () => secretInOutputs(outputs), allOutputsAdvice)) return 1;
       writeJson(formatOutputs(outputs));
     }
     if (outputs.size === 0 && !parsed.flags.json) {

@@ -28,7 +28,7 @@ import {
 import { type EncryptionProblem, emptyState, isEncryptionProblem, readStateFile, type State } from "@landform/state";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { followingSecrets, withSavedSecrets } from "../follow-secrets.js";
+import { followingSecrets, forViewsOfSavedPlan, withSavedSecrets } from "../follow-secrets.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { projectOptions } from "../project-options.js";
 import { openForState, openToRead } from "../read-state.js";
@@ -307,9 +307,10 @@ async function showPlanFile(context: CommandContext, file: string, { format, pol
   const { value: opened, diagnostics } = await openPlanFile(file, await projectOptions(context));
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || opened === undefined) return 1;
-  const value = { ...opened, project: await withSavedSecrets(opened.project, opened.plan) };
+  const linked = await withSavedSecrets(opened.project, opened.plan);
+  const value = { ...opened, project: await forViewsOfSavedPlan(linked, opened.plan) };
   const { diagnostics: findings } = await reviewPlan(value, policies.reviewers);
-  if (format === "text") printWithoutKeys(context, planText(value.plan, value.schemas, context), value.project);
+  if (format === "text") printWithoutKeys(context, planText(value, value.schemas, context), value.project);
   else if (format !== "json") context.terminal.out(await reviewText(format, value, context, { findings }));
   const sources = policies.withSources(value.project.lookup);
   const unlisted = format === "summary" ? afterSummary(context, findings) : findings;

@@ -97,7 +97,7 @@ async function runTests(
   if (hasFeature(context.dialect, "unknownFilterWarning"))
     report(context, values.filter.filter((name) => !loaded.files.has(withSlashes(name))).map(unknownTestFile));
   const interrupts = watchInterrupts(context);
-  const rootOf = (run: TestRun) => loaded.modules.get(run) ?? project.root;
+  const projectOf = (run: TestRun) => ({ ...project, root: loaded.modules.get(run) ?? project.root });
   let isRefused = false;
   const onRefusal = (): void => {
     isRefused = true;
@@ -105,7 +105,7 @@ async function runTests(
   const view = showTests(
     context,
     lookup,
-    values.verbose ? { ...(await allSchemas(project)), rootOf, onRefusal } : undefined,
+    values.verbose ? { ...(await allSchemas(project)), projectOf, onRefusal } : undefined,
   );
   const junit = junitReport(lookup);
   view.start(files);

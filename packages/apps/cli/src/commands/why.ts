@@ -1,4 +1,10 @@
-import { type AddressPattern, matchesPattern, parseAbsResourceInstance, parsePattern } from "@landform/addrs";
+import {
+  type AddressPattern,
+  formatAbsResourceInstance,
+  matchesPattern,
+  parseAbsResourceInstance,
+  parsePattern,
+} from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { explanationsDocument, formatDocument } from "@landform/json-output";
 import {
@@ -24,6 +30,7 @@ import { type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planArguments } from "../arguments/plan-arguments.js";
 import { runFlags, runHelp } from "../arguments/run-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { forViewsOfSavedPlan } from "../follow-secrets.js";
 import { watchInterrupts } from "../interrupts.js";
 import { runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
@@ -106,7 +113,7 @@ async function explainSavedPlan(context: CommandContext, file: string, explain: 
   const isError = ({ severity }: Diagnostic) => severity === "error";
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
   if (value.plan.errored) report(context, [incompletePlan]);
-  return explain(value.project, value.plan);
+  return explain(await forViewsOfSavedPlan(value.project, value.plan), value.plan);
 }
 
 const incompletePlan: Diagnostic = {
@@ -218,12 +225,16 @@ function notPlanned(subject: Subject, plan: Plan, project: Project): Diagnostic 
 
 /** Explain the `asked` changes, then those that cause them, breadth first and each once. */
 function withUpstream(asked: readonly ResourceInstanceChange[], explainer: Explainer): readonly Explanation[] {
-  const found = new Set(asked);
+  // A change whose values are hidden is a copy, so changes are told apart by their objects.
+  const objectOf = ({ address, deposedKey }: ResourceInstanceChange): string =>
+    `${formatAbsResourceInstance(address)} ${deposedKey ?? ""}`;
+  const found = new Map(asked.map((change) => [objectOf(change), change]));
   const explanations: Explanation[] = [];
-  for (const change of found) {
+  for (const change of found.values()) {
     const explanation = explainer.resource(change);
     explanations.push(explanation);
-    for (const upstream of explanation.causes.flatMap(originsOf).flatMap(changesIn)) found.add(upstream);
+    for (const upstream of explanation.causes.flatMap(originsOf).flatMap(changesIn))
+      if (!found.has(objectOf(upstream))) found.set(objectOf(upstream), upstream);
   }
   return explanations;
 }

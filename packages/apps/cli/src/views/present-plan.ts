@@ -21,7 +21,7 @@ export async function presentPlan(
   if (showsText(context)) {
     const schemas = isSummary ? undefined : await schemasOfChanges(planned);
     const render = (beforeSummary: boolean) =>
-      schemas === undefined ? "" : planText(plan, schemas, context, { beforeSummary });
+      schemas === undefined ? "" : planText(planned, schemas, context, { beforeSummary });
     const screen = watchedScreen(context);
     const first = render(screen !== undefined);
     const isLong = screen !== undefined && first.split("\n").length > screen.size.rows;

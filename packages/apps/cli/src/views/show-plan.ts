@@ -11,13 +11,14 @@ import type { ViewContext } from "./view-context.js";
 
 /** The plan as text for the command's terminal. */
 export function planText(
-  plan: Plan,
+  { plan, project }: PlanOfProject,
   schemas: SchemaCatalog,
   context: ViewContext,
   options: Pick<Parameters<typeof formatPlan>[2], "beforeSummary" | "omitted"> = {},
 ): string {
   const { terminal, dialect, showSensitive } = context;
   return formatPlan(plan, schemas, {
+    project,
     style: terminal.style,
     width: terminal.width,
     dialect,

@@ -1,5 +1,5 @@
 import type { Provider } from "@landform/addrs";
-import type { ModuleNode, TestFile, TestRun } from "@landform/config";
+import type { TestFile, TestRun } from "@landform/config";
 import { hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type {
@@ -28,7 +28,14 @@ import {
   testSummaryStart,
 } from "@landform/json-output";
 import type { JsonLog } from "@landform/project";
-import { leftoverStateFile, type SchemaCatalog, secretInPlan, secretInState, shownState } from "@landform/project";
+import {
+  leftoverStateFile,
+  type Project,
+  type SchemaCatalog,
+  secretInPlan,
+  secretInState,
+  shownState,
+} from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import { isReadOnlyMode } from "@landform/system";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
@@ -54,7 +61,8 @@ export interface VerboseTests {
   readonly schemas: SchemaCatalog;
   /** All providers that the configuration uses. */
   readonly providers: readonly Provider[];
-  readonly rootOf: (run: TestRun) => ModuleNode;
+  /** The project that the run has planned, with the root module of that run. */
+  readonly projectOf: (run: TestRun) => Project;
   /** Called if read-only mode has refused to log a plan or a state. */
   readonly onRefusal: () => void;
 }
@@ -142,17 +150,18 @@ function textView(context: ViewContext, sources: SourceLookup, verbose: VerboseT
 
 function verboseText(
   { run, plan, state }: TestRunResult,
-  { schemas, rootOf }: VerboseTests,
+  { schemas, projectOf }: VerboseTests,
   context: ViewContext,
 ): string {
   const isTerraform = context.dialect.name === "terraform";
   if (run.command === "plan") {
     if (plan === undefined) return "";
-    return isTerraform ? `${planText(plan, schemas, context)}\n` : planText(plan, schemas, context);
+    const text = planText({ plan, project: projectOf(run) }, schemas, context);
+    return isTerraform ? `${text}\n` : text;
   }
   if (state === undefined) return "";
   const { env, dialect } = context;
-  const shown = isReadOnlyMode(env) ? shownState(state, { root: rootOf(run), dialect }, schemas) : state;
+  const shown = isReadOnlyMode(env) ? shownState(state, projectOf(run), schemas) : state;
   const { value } = stateDocument(shown, schemas, dialect);
   const text = stateText(value, schemas, context);
   return isTerraform ? `\n${text}\n` : text;
@@ -189,7 +198,7 @@ function leftText({ name }: Dialect, place: string): string {
 function verboseLine(
   place: TestPlace,
   { run, plan, state }: TestRunResult,
-  { schemas, providers, rootOf }: VerboseTests,
+  { schemas, providers, projectOf }: VerboseTests,
   dialect: ViewContext["dialect"],
 ): LogLine | undefined {
   const known = providers.flatMap((provider): readonly (readonly [Provider, ProviderSchemas])[] => {
@@ -198,17 +207,13 @@ function verboseLine(
   });
   const shown = { providers: known, dialect };
   if (run.command === "plan") {
-    return plan && testPlanDocumentLine(place, planDocument(plan, rootOf(run), schemas, dialect).value, shown);
+    return plan && testPlanDocumentLine(place, planDocument(plan, projectOf(run).root, schemas, dialect).value, shown);
   }
   return state && testStateDocumentLine(place, stateDocument(state, schemas, dialect).value, shown);
 }
 
-function secretInRun(
-  { run, plan, state }: TestRunResult,
-  { schemas, rootOf }: VerboseTests,
-  dialect: Dialect,
-): string | undefined {
-  const project = { root: rootOf(run), dialect };
+function secretInRun({ run, plan, state }: TestRunResult, { schemas, projectOf }: VerboseTests): string | undefined {
+  const project = projectOf(run);
   if (run.command === "plan") return plan && secretInPlan(plan, project, schemas);
   return state && secretInState(state, project, schemas);
 }
@@ -225,7 +230,7 @@ function jsonView(
     for (const diagnostic of diagnostics) log.line(testDiagnosticLine(place, diagnostic, sources));
   };
   const logVerbose = (place: TestPlace, result: TestRunResult, shown: VerboseTests) => {
-    const refusal = secretRefusal({ env }, () => secretInRun(result, shown, dialect));
+    const refusal = secretRefusal({ env }, () => secretInRun(result, shown));
     if (refusal !== undefined) {
       logDiagnostics(place, [refusal]);
       return shown.onRefusal();

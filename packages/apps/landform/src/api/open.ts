@@ -8,8 +8,8 @@ import { type Backend, defaultWorkspace, withExistingWorkspaces } from "@landfor
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { type Dialect, nameOf } from "@landform/dialect";
 import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
-import { currentWorkspace, unitFileIn } from "@landform/project";
-import { isReadOnlyMode } from "@landform/system";
+import { currentWorkspace, type ProjectOptions, unitFileIn } from "@landform/project";
+import { isReadOnlyMode, type ProcessEnvironment } from "@landform/system";
 import { Call } from "./call.js";
 import { dialectOf } from "./dialect-of.js";
 import { checkBackend, environmentOf, stageFinder } from "./environment.js";
@@ -89,7 +89,7 @@ export async function openIgnoring(ignored: readonly string[], options: OpenOpti
 }
 
 async function resolve(call: Call, options: OpenOptions, ignored: readonly string[]): Promise<RunnerSettings> {
-  const { program, tracer, secretVariables: variables, secretOutputs: outputs = [] } = options;
+  const { program, tracer } = options;
   if (program !== undefined && typeof program !== "function")
     call.fail("Invalid option", '"program" must be a function.');
   const files = options.files ?? (program && options.directory === undefined ? {} : undefined);
@@ -138,10 +138,20 @@ async function resolve(call: Call, options: OpenOptions, ignored: readonly strin
     ...(!memory && { findStage: stageFinder(environment) }),
     ...(program && { program }),
     ...(log && { log }),
-    ...(variables && (await import("@landform/multi-root/other-states")).optionsMaskingSecrets({ variables, outputs })),
+    ...(await maskingOptions(options, env)),
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base, environment };
+}
+
+/** Secrets of other states are followed if the caller names secrets, and always in read-only mode. */
+async function maskingOptions(
+  { secretVariables: variables, secretOutputs: outputs = [] }: OpenOptions,
+  env: ProcessEnvironment,
+): Promise<Pick<ProjectOptions, "otherStates" | "stateReads">> {
+  if (!variables && !isReadOnlyMode(env)) return {};
+  const { optionsMaskingLinkedSecrets, optionsMaskingSecrets } = await import("@landform/multi-root/other-states");
+  return variables ? optionsMaskingSecrets({ variables, outputs }) : optionsMaskingLinkedSecrets([]);
 }
 
 function diskWithout(directory: string, ignored: readonly string[]): ConfigFiles {

@@ -13,6 +13,7 @@ import {
   declaredOptions,
   deferredBlocks,
   deferredLine,
+  findUnreadSecrets,
   guardPendingMoves,
   ignoredEnvironment,
   lacksProviders,
@@ -219,6 +220,7 @@ export async function loadPlan(runner: Runner, call: Call, file: string | Uint8A
   const opened = await openPlanFile(file, { ...projectOptions, toApply: true });
   call.sources = opened.value?.project.lookup;
   const { project, plan, schemas }: PlanContent = call.take(opened);
+  await findUnreadSecrets(project, plan.previousRunState);
   return { project, plan, schemas };
 }
 

@@ -32,6 +32,7 @@ import {
   type ReviewOptions,
   redactedDocument,
   type SchemaCatalog,
+  shownPlan,
   type ViewOptions,
   writePlanBytes,
 } from "@landform/project";
@@ -111,6 +112,7 @@ export class LandformPlan {
     const { plan, schemas, project } = this.#content;
     const style = color ? colored : plain;
     const text = planText(plan, schemas, {
+      project,
       dialect: project.dialect,
       style,
       width,
@@ -157,7 +159,9 @@ export class LandformPlan {
   /** The changes and their schemas with placeholders for sensitive values: what a server gives Terraform to render. */
   redactedJsonText({ secrets = [] }: Pick<ReviewOptions, "secrets"> = {}): string {
     const { plan, schemas, project } = this.#content;
-    return formatJson(hideKeysInChanges(redactedDocument(plan, schemas, project.dialect, secrets), project));
+    return formatJson(
+      hideKeysInChanges(redactedDocument(shownPlan(plan, project).plan, schemas, project.dialect, secrets), project),
+    );
   }
 
   async #reviewed(options: ViewOptions): Promise<ReviewedPlan> {

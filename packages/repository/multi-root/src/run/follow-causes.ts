@@ -102,6 +102,7 @@ function outputSteps(reference: string, link: RootLink, trace: Trace): readonly 
  * `output`.
  */
 function pathAfterOutput(reference: string, link: RootLink, output: string): string | undefined {
+  if (link.kind === "dependency") return undefined;
   if (link.kind === "variable" && link.output !== output) return undefined;
   if (link.kind === "remoteState" && reference === `${link.address}.outputs`) return "";
   const name = link.kind === "variable" ? `var.${link.variable}` : `${link.address}.outputs.${output}`;

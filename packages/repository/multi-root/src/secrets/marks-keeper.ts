@@ -5,7 +5,7 @@ import type { Plan } from "@landform/plan";
 import type { AppliedState, SavedMarks, StateMarks } from "@landform/project";
 import type { InstanceState, State, StateFile, StoredObject } from "@landform/state";
 import type { RootLink } from "../roots-plan.js";
-import { receivedSecrets } from "./received-secrets.js";
+import { hasSecretSource, receivedSecrets } from "./received-secrets.js";
 import { type KeyTest, keysIn, secretKeyTest } from "./secret-keys.js";
 import { decodeMarks, digestOf, encodeMarks, hasMarks, isMarkedKey, markedPaths } from "./stored-marks.js";
 
@@ -36,6 +36,11 @@ export class MarksKeeper implements StateMarks {
     return !this.#stored.isCurrent && receivedSecrets(this.#links) !== undefined;
   }
 
+  mayHoldUnmarkedSecrets({ marks: text, ...snapshot }: SavedMarks): boolean {
+    const marks = decodeMarks(text, snapshot, this.#variables);
+    return !marks.isCurrent && (marks.hasSecretSource === true || hasSecretSource(this.#links));
+  }
+
   conceal(state: State): State {
     const marks = this.#stored;
     if (!hasMarks(marks) && receivedSecrets(this.#links) === undefined) return state;
@@ -64,12 +69,12 @@ export class MarksKeeper implements StateMarks {
   }
 
   forSavedPlan({ marks: text, ...snapshot }: SavedMarks): string | undefined {
+    if (!hasSecretSource(this.#links)) return text;
     const read = [...secretOutputPaths(this.#links)].filter(([, paths]) => paths.length > 0);
-    if (read.length === 0) return text;
     const marks = decodeMarks(text, snapshot, this.#variables);
     const objects = new Map(marks.objects);
     for (const [address, paths] of read) objects.set(digestOf(address), paths);
-    return encodeMarks({ ...marks, objects }, snapshot, this.#variables);
+    return encodeMarks({ ...marks, objects, hasSecretSource: true }, snapshot, this.#variables);
   }
 
   afterApply({ root, plan, state, stored, hasFailed }: AppliedState): string | undefined {
@@ -107,7 +112,7 @@ export class MarksKeeper implements StateMarks {
     };
     // Always store the list of secret values, even if empty, when the run can receive secrets. Without a list, the
     // first secret would mask all older values.
-    const mayTakeSecrets = this.#variables !== undefined || receivedSecrets(this.#links) !== undefined;
+    const mayTakeSecrets = this.#variables !== undefined || hasSecretSource(this.#links);
     const isNeeded = mayTakeSecrets || hasMarks(old) || hasMarks(marks);
     const isEmpty = state.resources.size + state.outputs.size === 0;
     if (!isNeeded || isEmpty) return undefined;

@@ -14,8 +14,14 @@ export function linkForSecretVariable(variable: string, hasPlainKeys = false): R
 
 /** A phrase that tells the user where a secret value comes from, such as `the output "password" of db`. */
 export function describeSecretOrigin(link: RootLink, output: string): string {
+  if (link.kind === "dependency") return `the output "${output}" of a dependency`;
   if (link.root !== "") return `the output "${output}" of ${link.root}`;
   return link.kind === "variable" ? `the secret in var.${link.variable}` : `the output "${output}" of ${link.address}`;
+}
+
+/** Whether any of the linked roots has a secret output, used or not. */
+export function hasSecretSource(links: readonly RootLink[]): boolean {
+  return links.some(({ secretOutputs = [] }) => secretOutputs.length > 0);
 }
 
 /** The variables and data sources through which secrets of other roots enter a root. Undefined if there are none. */
@@ -28,7 +34,7 @@ export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | u
     if (link.kind === "variable") {
       if (secretOutputs.includes(link.output)) variables.add(link.variable);
       sources.set(link.variable, link);
-    } else if (secretOutputs.length > 0) {
+    } else if (link.kind === "remoteState" && secretOutputs.length > 0) {
       const block = blockOf(link.address);
       const attribute = stateReaders.get(block.split(".").at(-2) ?? "")?.attribute ?? "";
       reads.set(block, { attribute, outputs: [...(reads.get(block)?.outputs ?? []), ...secretOutputs] });

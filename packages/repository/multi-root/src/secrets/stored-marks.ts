@@ -17,6 +17,8 @@ export interface StoredMarks {
   readonly objects: ReadonlyMap<string, readonly Path[]>;
   readonly keys: ReadonlySet<string>;
   readonly outputs: ReadonlySet<string>;
+  /** Only in the copy of a saved plan: a root that the plan depends on had a secret output. */
+  readonly hasSecretSource?: true | undefined;
 }
 
 /** Identifies one version of a state. The lineage is empty if there is no state. */
@@ -33,6 +35,7 @@ interface MarksDocument {
   readonly outputs: readonly string[];
   /** The `secretVariables` of the run that wrote the record. The record is outdated for a run that has more of them. */
   readonly variables?: readonly string[] | undefined;
+  readonly hasSecretSource?: true | undefined;
 }
 
 export function digestOf(text: string): string {
@@ -52,7 +55,7 @@ export function hasMarks({ objects, keys, outputs }: StoredMarks): boolean {
 }
 
 export function encodeMarks(marks: StoredMarks, snapshot: Snapshot, variables?: readonly string[]): string {
-  const { isCurrent, objects, keys, outputs } = marks;
+  const { isCurrent, objects, keys, outputs, hasSecretSource } = marks;
   const entries = [...objects].map(([address, paths]) => ({ address, paths: outermostPaths(paths.map(stepsOf)) }));
   const document: MarksDocument = {
     version: 1,
@@ -64,6 +67,7 @@ export function encodeMarks(marks: StoredMarks, snapshot: Snapshot, variables?: 
     keys: [...keys].sort(),
     outputs: [...outputs].sort(),
     variables: variables?.toSorted(),
+    hasSecretSource,
   };
   return `${JSON.stringify(document)}\n`;
 }
@@ -85,6 +89,7 @@ export function decodeMarks(
     objects: new Map(objects),
     keys: new Set(document?.keys),
     outputs: new Set(document?.outputs),
+    ...(document?.hasSecretSource === true && { hasSecretSource: true }),
   };
 }
 

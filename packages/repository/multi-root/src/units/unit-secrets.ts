@@ -8,18 +8,27 @@ import type { RootLink } from "../roots-plan.js";
 import { linkForSecretVariable } from "../secrets/received-secrets.js";
 
 /**
- * Find the variables that receive a secret. The results name no source root, because a value may combine the outputs of
- * several units.
+ * Find the variables that receive a secret, and the dependencies that have one. The results name no source root, because a
+ * value may combine the outputs of several units.
  */
 export function linksForSecretInputs(unit: Unit): RootLink[] {
   const inputs = [...(unit.inputs ?? [])].flatMap(([name, value]) => (containsMark(value, "sensitive") ? name : []));
   const texts = secretsInSettings(unit);
   const assigned = texts.length > 0 && unit.settings ? assignmentsIn(unit.settings) : [];
   const others = assigned.flatMap(([name, text]) => (texts.some((secret) => text.includes(secret)) ? name : []));
-  return [...new Set([...inputs, ...others])].map((variable) => {
+  const variables = [...new Set([...inputs, ...others])].map((variable) => {
     const input = unit.inputs?.get(variable);
     return linkForSecretVariable(variable, input !== undefined && !secretParts(input).some(isNonEmptyMapOrObject));
   });
+  return [...variables, ...unit.secrets.flatMap(dependencyLinks)];
+}
+
+/** A unit's secrets are the outputs of each dependency, as an object, and what its functions have decrypted or computed. */
+function dependencyLinks(secret: Value): readonly RootLink[] {
+  if (containsMark(secret, "decrypted")) return [];
+  const outputs = [...(membersOf(secret) ?? [])];
+  const secretOutputs = outputs.flatMap(([name, value]) => (containsMark(value, "sensitive") ? name : []));
+  return secretOutputs.length === 0 ? [] : [{ kind: "dependency", root: "", secretOutputs }];
 }
 
 /**

@@ -1,6 +1,7 @@
 import { hasErrors } from "@landform/diagnostics";
 import { concealSecrets } from "@landform/plan";
 import { operationCanceled } from "../cancellation.js";
+import { findUnreadSecrets } from "../plan/find-received-secrets.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { missingPolicies } from "../plan/policy-checks.js";
 import { refreshDropped } from "../state/keep-before-refresh.js";
@@ -28,7 +29,9 @@ export function runPlan(request: PlanRequest, given: RunHooks): Promise<RunResul
   if (goal === "plan" && earlierPlan !== undefined)
     return checkPlan(request, hooks, { value: earlierPlan, diagnostics: [] });
   return withLockedState(request, hooks, async (session) => {
-    const run = await checkPlan(request, hooks, await planStep(request, hooks, session));
+    const planned = await planStep(request, hooks, session);
+    if (planned.value !== undefined) await findUnreadSecrets(request.project, session.manager.state);
+    const run = await checkPlan(request, hooks, planned);
     if (run.kind !== "paused" || goal === "plan") return run;
     return reviewAndApply(request, hooks, session, run.plan);
   });

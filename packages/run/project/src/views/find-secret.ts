@@ -20,6 +20,7 @@ import { hideConcealed, type Plan } from "@landform/plan";
 import { sensitiveNames } from "@landform/schema";
 import type { State } from "@landform/state";
 import { hasHiddenKeys } from "../plan/hidden-keys.js";
+import { documentHasOldValues } from "../plan/shown-plan.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { type ShownProject, shownState } from "./shown-state.js";
 
@@ -49,7 +50,8 @@ export function secretInPlan(plan: Plan, project: ShownProject, schemas: SchemaC
   const received = [...(project.otherStates?.secrets()?.variables ?? [])].find((name) => plan.variables.has(name));
   if (received !== undefined) return `var.${received}`;
   const shown = { ...hideConcealed(plan), priorState: shownState(plan.priorState, project, schemas) };
-  return secretInPlanDocument(planDocument(shown, project.root, schemas, project.dialect).value, schemas);
+  const marked = secretInPlanDocument(planDocument(shown, project.root, schemas, project.dialect).value, schemas);
+  return marked ?? (documentHasOldValues(plan, project) ? "old values that have no record of marks" : undefined);
 }
 
 /** Finds only what `document` itself, or one of `schemas`, calls sensitive. */

@@ -21,6 +21,7 @@ import {
   type ResourceInstanceChange,
 } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
+import { shownPlan, type ViewedProject } from "../plan/shown-plan.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { keepConcealed } from "./keep-concealed.js";
 
@@ -62,6 +63,8 @@ export function shownDocument(planned: Plan, schemas: SchemaCatalog, showSensiti
 
 export interface PlanTextOptions {
   readonly dialect: Dialect;
+  /** The project that the plan belongs to. Without it, only marked values are hidden. */
+  readonly project?: ViewedProject;
   readonly style: TextStyle;
   readonly width: number;
   readonly showSensitive: boolean;
@@ -76,9 +79,10 @@ export interface PlanTextOptions {
 export function planText(
   planned: Plan,
   schemas: SchemaCatalog,
-  { style, width, dialect, showSensitive, secrets = [], beforeSummary, omitted }: PlanTextOptions,
+  { project = {}, style, width, dialect, showSensitive, secrets = [], beforeSummary, omitted }: PlanTextOptions,
 ): string {
-  const plan = concealSecrets(planned, secrets);
+  const { plan: shown, note } = shownPlan(planned, project);
+  const plan = concealSecrets(shown, secrets);
   const text = renderPlan(shownDocument(plan, schemas, showSensitive), {
     style,
     width,
@@ -92,6 +96,7 @@ export function planText(
   const hiding = showSensitive ? undefined : hidingNote(planOrigins(plan));
   const notes = [
     ...(hiding === undefined ? [] : [escapeLine(maskMessage(hiding))]),
+    ...(note === undefined ? [] : [note]),
     ...(plan.unreadObjects === undefined ? [] : [formatUnread(plan.unreadObjects)]),
   ];
   return notes.length === 0 ? text : `${text}\n${notes.join("\n")}\n`;

@@ -6,8 +6,6 @@ import {
   driftedObjects,
   type Explanation,
   hasEffect,
-  hasOldValues,
-  hideOldValues,
   hidingNote,
   type OutputExplanation,
   type Plan,
@@ -21,6 +19,7 @@ import { hasHiddenKeys, hideKeysInReview } from "../plan/hidden-keys.js";
 import { knownAddresses } from "../plan/known-addresses.js";
 import { planExplainer } from "../plan/plan-explainer.js";
 import { planSchemas } from "../plan/plan-schemas.js";
+import { shownPlan } from "../plan/shown-plan.js";
 import type { Project } from "../project.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { causeSteps } from "./cause-steps.js";
@@ -36,18 +35,14 @@ export interface PlanOfProject {
 /** A plan as the input of `renderSummary`, `renderMarkdown` and `renderHtml`. */
 export async function reviewedPlan({ project, plan }: PlanOfProject, options: ViewOptions): Promise<ReviewedPlan> {
   const { view, secrets = [], notes = [] } = options;
-  const hides = view !== "summary" && project.otherStates?.marks?.lacksRecord === true && hasOldValues(plan);
-  const shown = concealSecrets(hides ? hideOldValues(plan) : plan, secrets);
+  const { plan: shown, note } = shownPlan(plan, project, { isPublished: view !== "summary" });
   const hasKeys = hasHiddenKeys(plan, project);
   const reviewed = await describePlan(
-    { project, plan: shown },
-    { ...options, notes: hides ? [...notes, oldValuesNote] : notes },
+    { project, plan: concealSecrets(shown, secrets) },
+    { ...options, notes: note === undefined ? notes : [...notes, note] },
   );
   return hasKeys ? hideKeysInReview(reviewed, project) : reviewed;
 }
-
-const oldValuesNote =
-  "Old values are hidden, because this root takes a secret and its state has no record of where that went. The next apply writes the record.";
 
 async function describePlan(
   planned: PlanOfProject,

@@ -6,11 +6,12 @@ import { concealStored, hiddenPaths, secretArgumentMarks } from "@landform/plan"
 import { hasSensitive, sensitiveNames } from "@landform/schema";
 import { decodeObject, isObjectError, type ResourceState, type State, type StoredObject } from "@landform/state";
 import { withRecordedMarks } from "../other-states.js";
+import type { ViewedProject } from "../plan/shown-plan.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import { concealOutputs } from "./output-lines.js";
 
-export type ShownProject = Pick<Project, "root" | "dialect" | "otherStates">;
+export type ShownProject = Pick<Project, "root" | "dialect"> & ViewedProject;
 
 /** `stored`, sensitive wherever it is concealed. It must never be saved. */
 export function shownState(stored: State, project: ShownProject, schemas: SchemaCatalog): State {

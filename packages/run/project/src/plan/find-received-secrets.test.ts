@@ -1,8 +1,8 @@
 import { valueJson } from "@landform/json-output";
 import { expect, it } from "vitest";
 import { attribute, blockOf } from "../../../../language/schema/src/testing.js";
-import { findReceivedSecrets } from "./find-received-secrets.js";
-import { remoteState, safe, stateOf } from "./testdata/vault-fixture.mjs";
+import { remoteState, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
+import { findReceivedSecrets, findUnreadSecrets } from "./find-received-secrets.js";
 
 const schema = { version: 0, block: blockOf({ backend: attribute("required") }) };
 const instance = (index_key, backend) => ({ index_key, attributes: { backend } });
@@ -33,4 +33,26 @@ it.each([
   const otherStates = { completeRead: ({ key }, config) => calls.push(`${key} has read ${valueJson(config).backend}`) };
   await findReceivedSecrets({ providers: { get: () => () => provider }, otherStates, ...project }, stateOf(resources));
   expect(calls).toEqual(want);
+});
+
+it.each([
+  { mode: "1", read: [], want: ["x", "y"] },
+  { mode: "1", read: ["x"], want: ["x", "y"] },
+  { mode: "1", read: ["x", "y"], want: [] },
+  { mode: "0", read: [], want: [] },
+])("with LANDFORM_READ_ONLY=$mode, a plan that has read $read then reads $want", async ({ mode, read, want }) => {
+  const keys = [];
+  const provider = {
+    schemas: async () => ({ dataSources: new Map([["terraform_remote_state", schema]]) }),
+    readDataSource() {},
+    close() {},
+  };
+  const project = {
+    env: { LANDFORM_READ_ONLY: mode },
+    providers: { get: () => () => provider },
+    otherStates: { completeRead: ({ key }) => keys.push(key) },
+    stateReads: new Map(read.map((key) => [`data.terraform_remote_state.a["${key}"]`, new Map()])),
+  };
+  await findUnreadSecrets(project, stateOf([readers]));
+  expect(keys).toEqual(want);
 });

@@ -1,6 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { withoutMarksDeep } from "@landform/cty";
 import { decodeObject, isObjectError, type ResourceState, type State } from "@landform/state";
+import { isReadOnlyMode } from "@landform/system";
 import type { Project } from "../project.js";
 
 /**
@@ -8,8 +9,26 @@ import type { Project } from "../project.js";
  * `terraform_remote_state` has no marks. If one cannot be read, only the record of the last apply hides its secrets.
  */
 export async function findReceivedSecrets(project: Project, state: State): Promise<void> {
+  await readAll(remoteStatesIn(state), project);
+}
+
+/**
+ * The same for the views of a plan in read-only mode, but only for the states that this process has not read. A plan skips a
+ * remote state that is removed, not targeted or read during the apply, and showing a saved plan reads none.
+ */
+export async function findUnreadSecrets(project: Project, state: State): Promise<void> {
+  if (!isReadOnlyMode(project.env)) return;
+  const isUnread = ({ module, resource, instances }: ResourceState): boolean =>
+    [...instances.keys()].some((key) => !project.stateReads.has(formatAbsResourceInstance({ module, resource, key })));
+  await readAll(remoteStatesIn(state).filter(isUnread), project);
+}
+
+function remoteStatesIn({ resources }: State): readonly ResourceState[] {
+  return [...resources.values()].filter(({ resource }) => resource.type === "terraform_remote_state");
+}
+
+async function readAll(readers: readonly ResourceState[], project: Project): Promise<void> {
   const readGroup = {};
-  const readers = [...state.resources.values()].filter(({ resource }) => resource.type === "terraform_remote_state");
   await Promise.all(readers.map((reader) => readAgain(reader, project, readGroup)));
 }
 

@@ -1,0 +1,70 @@
+import { asMap, containsMark, nullValue, objectValue, stringValue } from "@landform/cty";
+import { expect, it } from "vitest";
+import { documentHasOldValues, shownPlan } from "./shown-plan.js";
+
+const object = (label) => objectValue(new Map([["label", stringValue(label)]]));
+const absent = nullValue(object("").type);
+const change = (action, before, after) => ({ change: { action, before, after } });
+const removal = change("delete", object("old"), absent);
+const creation = change("create", absent, object("new"));
+
+function planOf(members) {
+  const empty = { changes: [], drift: [], deferred: [], outputChanges: [], targets: [], excludes: [] };
+  return { mode: "normal", origin: {}, ...empty, ...members };
+}
+
+function projectOf({ mode = "1", mayHold = true, lacksRecord = false } = {}) {
+  const marks = { lacksRecord, mayHoldUnmarkedSecrets: () => mayHold };
+  return { env: { LANDFORM_READ_ONLY: mode }, otherStates: { marks } };
+}
+
+const isHidden = (value) => containsMark(asMap(value).get("label"), "concealed");
+
+it.each([
+  { title: "read-only mode", project: projectOf(), want: "can read a secret" },
+  { title: "read-only mode, for a page", project: projectOf(), isPublished: true, want: "can read a secret" },
+  { title: "a record, or no secret", project: projectOf({ mayHold: false }), isPublished: true },
+  { title: "a root that follows no secrets", project: { env: { LANDFORM_READ_ONLY: "1" } }, isPublished: true },
+  { title: "a root without marks", project: { ...projectOf(), otherStates: {} }, isPublished: true },
+  { title: "a test", project: projectOf(), origin: undefined },
+  { title: "a terminal outside the mode", project: projectOf({ mode: "0", lacksRecord: true }) },
+  { title: "an unused secret outside the mode", project: projectOf({ mode: "0" }), isPublished: true },
+  {
+    title: "a page outside the mode",
+    project: projectOf({ mode: "0", lacksRecord: true }),
+    isPublished: true,
+    want: "takes a secret",
+  },
+])("a removal with $title", ({ project, isPublished, want, ...members }) => {
+  const { plan, note } = shownPlan(planOf({ changes: [removal], ...members }), project, { isPublished });
+  expect(isHidden(plan.changes[0].change.before)).toBe(want !== undefined);
+  expect(note).toEqual(want && expect.stringContaining(want));
+});
+
+it("leaves a plan without old values as it is", () => {
+  const plan = planOf({ changes: [creation] });
+  expect(shownPlan(plan, projectOf({ lacksRecord: true }), { isPublished: true })).toEqual({ plan });
+});
+
+it("hides the old value of a deferred change", () => {
+  const { plan } = shownPlan(planOf({ deferred: [{ change: removal }] }), projectOf());
+  expect(isHidden(plan.deferred[0].change.change.before)).toBe(true);
+});
+
+it("hides both sides of a drift, and nothing of a move", () => {
+  const drift = [change("update", object("a"), object("b")), change("no-op", object("c"), object("c")), removal];
+  const [updated, moved, deleted] = shownPlan(planOf({ drift }), projectOf()).plan.drift.map((each) => each.change);
+  const sides = [updated.before, updated.after, deleted.before, moved.before];
+  expect(sides.map(isHidden)).toEqual([true, true, true, false]);
+});
+
+it.each([
+  [{ changes: [removal] }, true],
+  [{ changes: [creation] }, false],
+  [{ mode: "refresh-only" }, true],
+  [{ targets: ["a.b"] }, true],
+  [{ excludes: ["a.b"] }, true],
+])("the document of the plan %# has old values to refuse", (members, want) => {
+  expect(documentHasOldValues(planOf(members), projectOf())).toBe(want);
+  expect(documentHasOldValues(planOf(members), projectOf({ mayHold: false }))).toBe(false);
+});
