@@ -20,6 +20,8 @@ export interface Dialect {
   readonly followsSavedPlans?: boolean;
   /** Only a state or a link names this release. The team may run a later one, so the syntax of later ones is accepted. */
   readonly isLowerBound?: boolean;
+  /** A state or another root names a release before 1.6, but no pin or `required_version` excludes 1.6. */
+  readonly isUnpinned?: boolean;
   /** The tool that the executable is named after, unless `landform.hcl` names the same one. */
   readonly linkedTool?: Tool | undefined;
   /** Set if the state had a say but could not be read. `program` is the executable's name, for choosing again. */

@@ -25,6 +25,7 @@ export {
 export type { FeatureReleases } from "./feature-releases.js";
 export { type Feature, featureReleases } from "./feature-rows.js";
 export { dialectOfLanguage, type LanguageFeature, languageHas, languageNote } from "./language-features.js";
+export { isPinnedToOlderS3, markUnpinned } from "./older-s3.js";
 export {
   compareReleases,
   describeSeries,

@@ -27,6 +27,8 @@ interface Inputs {
   readonly dialect: DialectName | undefined;
   /** Nobody asked for the dialect. */
   readonly isInferred?: boolean;
+  /** Only an earlier run or the client names this release before 1.6. */
+  readonly isUnpinned?: boolean;
   readonly workingDirectory: string;
   /** The workspace may be renamed or moved while the plan waits. Version 1 lacks these two. */
   readonly workspace?: string;
@@ -56,14 +58,17 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
       isFromJob: true,
     });
   const inputs = await readInputs(root);
-  const inferred = inputs.isInferred && inputs.dialect && dialectNamed(inputs.dialect);
+  const { isInferred, isUnpinned } = inputs;
+  const inferred = (isInferred || isUnpinned) && inputs.dialect && dialectNamed(inputs.dialect);
   const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
   const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
     directory,
     generatedCode: (await listCode(directory)).filter((name) => inputs.uploadedCode?.includes(name) === false),
     workspace: inputs.workspace ?? task.workspace,
-    dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
+    dialect: inferred
+      ? { ...inferred, ...(isInferred && { isInferred }), ...(isUnpinned && { isUnpinned }) }
+      : inputs.dialect,
     variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
     policies: await Promise.all(policies),
     env: {
@@ -171,7 +176,7 @@ async function dialectOfRun(
   { LANDFORM_DIALECT }: Task["env"],
   directory: string,
   repository: string,
-): Promise<Pick<Inputs, "dialect" | "isInferred">> {
+): Promise<Pick<Inputs, "dialect" | "isInferred" | "isUnpinned">> {
   if (isDialectFallback !== true || (name === undefined && !mayChangeTool)) return { dialect: name };
   const { dialect, isDefault, diagnostics } = await chooseDialect({
     directory,
@@ -182,6 +187,7 @@ async function dialectOfRun(
   return {
     dialect: diagnostics.length > 0 || isDefault ? undefined : nameOfDialect(dialect),
     isInferred: dialect.isInferred === true && !mayChangeTool,
+    ...(dialect.isUnpinned === true && { isUnpinned: true }),
   };
 }
 
@@ -196,7 +202,7 @@ function withRelease<Choice extends Pick<Inputs, "dialect">>(choice: Choice, { r
   const tool = choice.dialect && dialectNamed(choice.dialect);
   if (release === undefined || tool === undefined) return choice;
   const dialect = pinnedDialect(tool.name, release);
-  if (dialect !== undefined) return { ...choice, dialect };
+  if (dialect !== undefined) return { ...choice, dialect, isUnpinned: undefined };
   throw new Error(
     `This configuration runs as ${tool.productName}, which has no release for the terraform-version ${JSON.stringify(release)}. Change that setting of the workspace.`,
   );

@@ -5,7 +5,7 @@ import { dataDirectoryName } from "@landform/installer";
 import { decodeText } from "@landform/system";
 import { attempt, directoriesUpwards, namesIn, readIfPresent } from "../evidence-files.js";
 import { releaseOfWriter } from "../state/state-writer.js";
-import { chooseRelease, type Release } from "./choose-release.js";
+import { chooseRelease, type Release, requiredOlderRelease } from "./choose-release.js";
 import { candidateReleases, constraintsAgainst, meetsAll } from "./constraints.js";
 import { type FeatureSearch, findFeatures } from "./find-features.js";
 import {
@@ -173,11 +173,13 @@ function gatherEvidence(options: ReleaseSearch, directories: readonly string[]):
   // The variables that select a workspace or a data directory are meant for this root only.
   const chooseForOther = async (other: string) => chooseByEvidence({ directory: other, env: {} }, undefined, false);
   let found: Promise<FoundWriter | undefined> | undefined;
+  const modules = { ...locateModules(directory, dataDirectory, memory), constraint };
+  const olderRelease = async () => requiredOlderRelease(modules);
   return {
-    modules: { ...locateModules(directory, dataDirectory, memory), constraint },
+    modules,
     async writer(tool) {
       if (fallback !== undefined) return { tool: fallback.name, version: fallback.version, source: "state" };
-      found ??= findWriter({ directory, dataDirectory, env, workspace, access: state, tool, features });
+      found ??= findWriter({ directory, dataDirectory, env, workspace, access: state, tool, features, olderRelease });
       return found;
     },
     isUnread: async () => (await found)?.isUnread === true,

@@ -3,7 +3,9 @@ import {
   type Dialect,
   dialects,
   findRelease,
+  isPinnedToOlderS3,
   likeliestRelease,
+  markUnpinned,
   newestCompared,
   type Tool,
 } from "@landform/dialect";
@@ -66,10 +68,18 @@ export async function chooseRelease(request: ReleaseRequest): Promise<Release | 
   const other = meetsAll(preferred, constraints) ? undefined : likeliest(allowed);
   const used = await allowedInUse(request);
   const keepsName = isNamed && other === undefined && used !== undefined && isLater(preferred, used.dialect);
-  if (used !== undefined && !keepsName) return used;
+  if (used !== undefined && !keepsName) return { ...used, dialect: markUnpinned(used.dialect, other ?? preferred) };
   if (other !== undefined && other.version !== preferred.version) return required(other);
   const isLowerBound = isNamed && (await allowsLaterRelease(preferred, modules));
   return { dialect: isLowerBound ? { ...preferred, isLowerBound } : preferred };
+}
+
+/** The newest release of Terraform that `required_version` allows, if its `s3` backend is that of 1.5. */
+export async function requiredOlderRelease(modules: ModuleLocations): Promise<Dialect | undefined> {
+  const constraints = await constraintsAgainst(newestCompared.terraform, modules);
+  if (constraints.length === 0) return undefined;
+  const newest = candidateReleases("terraform", constraints).findLast((each) => meetsAll(each, constraints));
+  return newest && isPinnedToOlderS3(newest) ? newest : undefined;
 }
 
 /** Whether the team may run the newest compared release instead of `usual`, which only the command's name selects. */

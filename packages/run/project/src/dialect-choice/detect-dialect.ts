@@ -14,6 +14,7 @@ export async function detectDialect(
     dialect,
     diagnostics: [problem],
   } = await chooseDialect(options);
-  if (problem === undefined) return withFeatures(dialectNamed(nameOf(dialect)) ?? dialect, dialect.features);
-  return { unknownName: (options.asked ?? options.env.LANDFORM_DIALECT) || problem.detail };
+  if (problem !== undefined) return { unknownName: (options.asked ?? options.env.LANDFORM_DIALECT) || problem.detail };
+  const named = withFeatures(dialectNamed(nameOf(dialect)) ?? dialect, dialect.features);
+  return dialect.isUnpinned === true ? { ...named, isUnpinned: true } : named;
 }

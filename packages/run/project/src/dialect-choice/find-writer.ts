@@ -3,7 +3,7 @@ import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import type { Backend } from "@landform/backends";
 import { isRecord } from "@landform/diagnostics";
-import type { FeatureName, Tool } from "@landform/dialect";
+import type { Dialect, FeatureName, Tool } from "@landform/dialect";
 import { decodeText, type ProcessEnvironment } from "@landform/system";
 import { currentWorkspace } from "../current-workspace.js";
 import { attempt, namesIn, readStart, startBytes } from "../evidence-files.js";
@@ -32,6 +32,8 @@ export interface WriterSearch {
   /** The tool, if it is already known. */
   readonly tool: Tool | undefined;
   readonly features?: readonly FeatureName[] | undefined;
+  /** The release before 1.6 that `required_version` selects, if any. It signs in to S3 differently. */
+  readonly olderRelease?: () => Promise<Dialect | undefined>;
 }
 
 export interface FoundWriter extends StateWriter {

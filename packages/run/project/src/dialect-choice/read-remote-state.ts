@@ -21,7 +21,7 @@ export interface StoredText {
 export async function readFromRecord(search: Search): Promise<StoredText | undefined> {
   const file = path.resolve(search.directory, search.dataDirectory, "terraform.tfstate");
   const { value: record } = await readBackendRecord(file);
-  for (const dialect of dialectsToTry(search)) {
+  for (const dialect of await dialectsToTry(search)) {
     const type = record && backendTypeNamed(record.type, dialect.name);
     const settings = record && type && recordedSettings(record, type);
     const backend = settings && (await connect(settings, dialect, search));
@@ -42,7 +42,7 @@ export interface ConfiguredState extends StoredText {
 /** The state in the backend that the configuration names. Undefined if there is none, or its settings are wrong. */
 export async function readFromConfiguration(search: Search): Promise<ConfiguredState | undefined> {
   let unreachable: ConfiguredState | undefined;
-  for (const [index, dialect] of dialectsToTry(search).entries()) {
+  for (const [index, dialect] of (await dialectsToTry(search)).entries()) {
     const configured = await configuredSettings(dialect, search);
     const backend = configured && (await connect(configured.settings, dialect, search));
     if (configured === undefined) continue;
@@ -59,9 +59,15 @@ export async function readFromConfiguration(search: Search): Promise<ConfiguredS
  * The tools' backends differ in their arguments. The latest Terraform has the fewest errors in the rest of the module.
  * Before 1.7, keys in the environment replace the `profile` of `s3`, which a pipeline may lack.
  */
-function dialectsToTry({ tool, env, features }: Search): readonly Dialect[] {
+async function dialectsToTry({ tool, env, features, olderRelease }: Search): Promise<readonly Dialect[]> {
+  const required = tool === "tofu" ? undefined : await olderRelease?.();
   const older = env.AWS_ACCESS_KEY_ID ? dialectNamed("terraform-1.5") : undefined;
-  const all = [dialects.tofu, dialects["terraform-1.16"], ...(older ? [older] : [])];
+  const all = [
+    ...(required ? [required] : []),
+    dialects.tofu,
+    dialects["terraform-1.16"],
+    ...(older ? [{ ...older, isUnpinned: true }] : []),
+  ];
   return all.filter(({ name }) => tool === undefined || name === tool).map((each) => withFeatures(each, features));
 }
 

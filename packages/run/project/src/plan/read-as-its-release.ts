@@ -1,4 +1,4 @@
-import { type Dialect, findRelease } from "@landform/dialect";
+import { type Dialect, findRelease, markUnpinned } from "@landform/dialect";
 import { isPlanFileError, type PlanFile, type PlanFileError, readPlanFile, versionOfPlanFile } from "@landform/plan";
 import { toolOfRelease } from "../state/state-writer.js";
 
@@ -20,6 +20,6 @@ export async function readAsItsRelease(
   const release = mayBeTool ? findRelease(tool, version) : undefined;
   if (release === undefined) return asGiven;
   // The run that made the plan may have accepted later syntax.
-  const dialect = { ...asGiven.dialect, ...release, isLowerBound: true };
+  const dialect = markUnpinned({ ...asGiven.dialect, ...release, isLowerBound: true }, given);
   return { read: await readPlanFile(bytes, dialect), dialect };
 }

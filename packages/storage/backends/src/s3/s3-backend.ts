@@ -8,6 +8,7 @@ import { makeWorkspace } from "../make-workspace.js";
 import { problem } from "../remote-problems.js";
 import type { DynamoTable } from "./dynamo-table.js";
 import { LockObject } from "./lock-object.js";
+import { cleanKey, OtherSpelling } from "./other-spelling.js";
 import { S3Bucket } from "./s3-bucket.js";
 import { stateKey } from "./s3-locator.js";
 import { exportsKeys, type S3Settings } from "./s3-settings.js";
@@ -73,12 +74,18 @@ class S3Backend implements Backend {
   }
 
   async #storeOf(workspace: string): Promise<S3StateStore> {
-    const { locks, object, workspacePrefix, key: configured } = this.#settings;
-    const key = stateKey(configured, workspacePrefix, workspace);
+    const { locks, object, workspacePrefix, spelling, key: configured } = this.#settings;
+    const literal = stateKey(configured, workspacePrefix, workspace);
+    const cleaned = cleanKey(literal);
+    const key = spelling.isCleaned ? cleaned : literal;
     const bucket = this.#bucket;
     const lockObject = locks.inBucket ? new LockObject(bucket, key, object.lockTags) : undefined;
-    const table = locks.table === "" ? undefined : await this.#tableFor(`${bucket.name}/${key}`);
-    return new S3StateStore({ bucket, key, tags: object.stateTags, lockObject, table }, this.#context.log);
+    // No release cleans the IDs in DynamoDB.
+    const path = `${bucket.name}/${literal}`;
+    const table = locks.table === "" ? undefined : await this.#tableFor(path);
+    const otherSpelling = cleaned === literal ? undefined : new OtherSpelling(bucket, { literal, cleaned }, spelling);
+    const place = { bucket, key, path, tags: object.stateTags, lockObject, table, otherSpelling };
+    return new S3StateStore(place, this.#context.log);
   }
 
   async #tableFor(path: string): Promise<DynamoTable> {

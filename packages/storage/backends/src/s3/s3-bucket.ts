@@ -88,13 +88,15 @@ export class S3Bucket {
   }
 
   async put(key: string, body: Uint8Array, options: PutOptions): Promise<Pick<S3Object, "etag"> | AwsProblem> {
-    const { acl, skipsChecksum } = this.#settings;
+    const { acl, checksum } = this.#settings;
+    const digest = () => createHash(checksum).update(body).digest("base64");
     const command = new PutObjectCommand({
       Bucket: this.name,
       Key: key,
       Body: body,
       ContentType: options.contentType ?? "application/json",
-      ChecksumSHA256: skipsChecksum ? undefined : createHash("sha256").update(body).digest("base64"),
+      ContentMD5: checksum === "md5" ? digest() : undefined,
+      ChecksumSHA256: checksum === "sha256" ? digest() : undefined,
       ACL: Object.values(ObjectCannedACL).find((name) => name === acl),
       Tagging: new URLSearchParams([...options.tags]).toString() || undefined,
       Metadata: options.metadata,

@@ -1,5 +1,5 @@
 import { asMap, asString, attributeOf, elementsOf, type Value } from "@landform/cty";
-import { hasFeature } from "@landform/dialect";
+import { hasFeature, isPinnedToOlderS3 } from "@landform/dialect";
 import { type AwsArguments, type AwsSettings, decodeAwsSettings } from "@landform/http";
 import { type ArgumentDefaults, readArguments } from "../arguments/read-arguments.js";
 import type { BackendContext } from "../backend.js";
@@ -8,11 +8,20 @@ export interface S3Settings {
   readonly bucket: string;
   readonly key: string;
   readonly workspacePrefix: string;
+  readonly spelling: KeySpelling;
   readonly locks: { readonly inBucket: boolean; readonly table: string };
   readonly object: ObjectSettings;
   readonly usesPathStyle: boolean;
   readonly validatesCredentials: boolean;
   readonly aws: AwsSettings;
+}
+
+/** What to do with a key that has `./`, `../` or `//`. */
+export interface KeySpelling {
+  /** The state is at the key without them. */
+  readonly isCleaned: boolean;
+  /** A state at each spelling is an error. Later releases have often left a copy behind, so there it is not. */
+  readonly refusesBoth: boolean;
 }
 
 /** Applies to the objects that are written. */
@@ -22,33 +31,36 @@ export interface ObjectSettings {
   readonly kmsKeyId: string;
   /** Base64. */
   readonly customerKey: string;
-  readonly skipsChecksum: boolean;
+  readonly checksum: "md5" | "sha256" | "none";
   readonly stateTags: ReadonlyMap<string, string>;
   readonly lockTags: ReadonlyMap<string, string>;
 }
 
 /** `config` has passed `checkS3Arguments`. */
 export function s3Settings(config: Value, context: BackendContext): S3Settings {
-  const { env } = context;
+  const { dialect, env } = context;
   const given = awsArguments(config, env);
   const aws = withDeprecatedArguments(decodeAwsSettings(given, env), given);
+  const isOlder = hasFeature(dialect, "s3OlderSdk");
+  const newerChecksum = given.flag("skip_s3_checksum") ? "none" : "sha256";
   return {
     bucket: given.text("bucket"),
     key: given.text("key"),
     workspacePrefix: given.text("workspace_key_prefix"),
+    spelling: { isCleaned: isPinnedToOlderS3(dialect), refusesBoth: isOlder },
     locks: { inBucket: given.flag("use_lockfile"), table: given.text("dynamodb_table") },
     object: {
       acl: given.text("acl"),
       encrypts: given.flag("encrypt"),
       kmsKeyId: given.text("kms_key_id"),
       customerKey: given.text("sse_customer_key"),
-      skipsChecksum: given.flag("skip_s3_checksum"),
+      checksum: isOlder ? "md5" : newerChecksum,
       stateTags: given.textMap("state_tags"),
       lockTags: given.textMap("lock_tags"),
     },
     usesPathStyle: given.flag("use_path_style") || given.flag("force_path_style"),
     validatesCredentials: !given.flag("skip_credentials_validation"),
-    aws: ignoresProfile(given, context) ? { ...aws, profile: "" } : aws,
+    aws: withRulesOfRelease(aws, given, context),
   };
 }
 
@@ -58,11 +70,16 @@ const defaults: ArgumentDefaults = {
   workspace_key_prefix: { fallback: "env:" },
 };
 
-/** With older releases, a team names a profile for its laptops, and overrides it with keys in its pipelines. */
-function ignoresProfile(given: AwsArguments, { dialect, env }: BackendContext): boolean {
+function withRulesOfRelease(aws: AwsSettings, given: AwsArguments, { dialect, env }: BackendContext): AwsSettings {
   const isChosen = given.text("use_legacy_workflow") !== "";
   const prefersKeys = isChosen ? given.flag("use_legacy_workflow") : hasFeature(dialect, "s3KeysBeforeProfile");
-  return prefersKeys && exportsKeys(env);
+  return {
+    ...aws,
+    // With older releases, a team names a profile for its laptops, and overrides it with keys in its pipelines.
+    ...(prefersKeys && exportsKeys(env) && { profile: "", overriddenProfile: aws.profile }),
+    usesOlderChain: prefersKeys && isPinnedToOlderS3(dialect),
+    fallbackHttpsProxy: hasFeature(dialect, "s3HttpProxyCarriesHttps") ? given.text("http_proxy") : "",
+  };
 }
 
 export function exportsKeys(env: BackendContext["env"]): boolean {

@@ -14,6 +14,7 @@ import { inTurn } from "../object-storage/storage.js";
 import { loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
 import type { DynamoTable } from "./dynamo-table.js";
 import type { LockObject } from "./lock-object.js";
+import type { OtherSpelling } from "./other-spelling.js";
 import type { S3Bucket } from "./s3-bucket.js";
 import { S3Locking } from "./s3-locking.js";
 import { s3SideObjects } from "./s3-side-objects.js";
@@ -22,9 +23,13 @@ import { StateObject } from "./state-object.js";
 export interface S3StatePlace {
   readonly bucket: S3Bucket;
   readonly key: string;
+  /** `BUCKET/KEY` with the key as it is written. It names the state in locks and in DynamoDB. */
+  readonly path: string;
   readonly tags: ReadonlyMap<string, string>;
   readonly lockObject: LockObject | undefined;
   readonly table: DynamoTable | undefined;
+  /** Only for a key that releases spell differently. */
+  readonly otherSpelling: OtherSpelling | undefined;
 }
 
 /** How long to wait for the object and its digest to agree. */
@@ -48,25 +53,30 @@ export class S3StateStore implements StateStore {
   #storedDigest: string | undefined;
 
   constructor(place: S3StatePlace, log: Log) {
-    const { bucket, key, tags, lockObject, table } = place;
+    const { bucket, key, path, tags, lockObject, table } = place;
     this.#place = place;
     this.#object = new StateObject(bucket, key);
     this.#log = log;
     this.sideObjects = s3SideObjects(bucket, key, tags);
     const records = [lockObject, table].filter((record) => record !== undefined);
-    if (records.length > 0) this.locking = new S3Locking(records, `${bucket.name}/${key}`);
+    if (records.length > 0) this.locking = new S3Locking(records, path);
   }
 
   get writesConditionally(): boolean {
     return this.#place.bucket.supportsConditions;
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    const { bucket, table } = this.#place;
+  async read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>> {
+    const { bucket, table, otherSpelling } = this.#place;
     for (const end = Date.now() + longestWaitMs; ; ) {
       const object = await this.#object.read();
       if (isAwsProblem(object)) return unreadable(bucketProblem(object, bucket.name));
       const content = object?.body.length ? object.body : undefined;
+      // The dialect is still being chosen, so either spelling may turn out to be the right one.
+      if (otherSpelling !== undefined && options?.onlyForWriter === true)
+        return content === undefined ? otherSpelling.read() : { value: content, diagnostics: [] };
+      const diagnostics = (await otherSpelling?.check(content)) ?? [];
+      if (diagnostics.length > 0) return { value: undefined, diagnostics };
       const found = content === undefined ? "" : digestOf(content);
       const expected = await table?.digest();
       this.#storedDigest = expected;
@@ -139,7 +149,7 @@ function unreadable(message: string): WithDiagnostics<undefined> {
   return { value: undefined, diagnostics: [loadingProblem(message)] };
 }
 
-function wrongContent({ bucket, key }: S3StatePlace, found: string, expected: string): string {
+function wrongContent({ bucket, key, path }: S3StatePlace, found: string, expected: string): string {
   return `state data in S3 does not have the expected content.
 
 The object's MD5 differs from the one that the last run recorded in DynamoDB.
@@ -151,5 +161,5 @@ Stored checksum:     ${expected}
 
 Try again in a minute. If the object was restored or edited on purpose, check
 that it is the right state, then set the Digest of the item
-"${bucket.name}/${key}-md5" to ${found}`;
+"${path}-md5" to ${found}`;
 }

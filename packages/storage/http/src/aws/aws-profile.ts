@@ -1,7 +1,8 @@
 import path from "node:path";
-import { homeDirectory, located, type ProcessEnvironment, profileDirectory } from "@landform/system";
+import { located, type ProcessEnvironment, profileDirectory } from "@landform/system";
 import type { AwsFiles } from "./aws-settings.js";
 import type { AwsCredentials } from "./aws-signature.js";
+import { expandPath } from "./expand-path.js";
 
 export type Profile = ReadonlyMap<string, string>;
 
@@ -9,8 +10,8 @@ export type Profile = ReadonlyMap<string, string>;
 export interface SharedConfig {
   /** Empty if there is no such section. */
   section(kind: "profile" | "services" | "sso-session", name: string): Profile;
-  /** The last file that has this section, for SDK providers that read it themselves. */
-  fileOf(kind: "profile" | "sso-session", name: string): string;
+  /** The last file that has this profile, for SDK providers that read it themselves. */
+  fileOf(profile: string): string;
 }
 
 /** Later files override earlier ones, and credentials files override configuration files. */
@@ -20,18 +21,12 @@ export async function loadSharedConfig(
   directory?: string,
 ): Promise<SharedConfig> {
   const { loadSharedConfigFiles } = await import("@smithy/core/config");
-  const home = homeDirectory(env);
   const profile = profileDirectory(env);
-  const expand = (file: string) =>
-    file.replace(
-      /^~(?=[/\\])|\$\{?(\w+)\}?/g,
-      (_, variable?: string) => (variable === undefined ? home : env[variable]) ?? "",
-    );
   const choose = (given: readonly string[] | undefined, named: string | undefined, name: string) =>
     given ?? (named ? [named] : profile === undefined ? [] : [path.join(profile, ".aws", name)]);
   const config = choose(files.config, env.AWS_CONFIG_FILE, "config");
   const credentials = choose(files.credentials, env.AWS_SHARED_CREDENTIALS_FILE, "credentials");
-  const sources = [...config, ...credentials].map((file) => located(directory, expand(file)));
+  const sources = [...config, ...credentials].map((file) => located(directory, expandPath(file, env)));
   const sections = new Map<string, { readonly file: string; readonly settings: Profile }>();
   for (const [index, file] of sources.entries()) {
     // Parsed as a credentials file, a file keeps all its sections under their full names.
@@ -43,7 +38,7 @@ export async function loadSharedConfig(
   }
   return {
     section: (kind, name) => sections.get(`${kind}.${name}`)?.settings ?? new Map(),
-    fileOf: (kind, name) => sections.get(`${kind}.${name}`)?.file ?? "",
+    fileOf: (name) => sections.get(`profile.${name}`)?.file ?? "",
   };
 }
 
@@ -61,11 +56,12 @@ export function awsProfileKeys(settings: Profile): AwsCredentials | undefined {
   return { accessKeyId, secretAccessKey, ...(sessionToken !== undefined && { sessionToken }) };
 }
 
+/** The AWS CLI puts quotes around a name that has spaces. */
 function sectionName(heading: string, isConfig: boolean): string {
   const name = heading.trim();
   return !isConfig || name === "default"
     ? `profile.${name}`
-    : name.replace(/^(profile|services|sso-session)\s+/, "$1.");
+    : name.replace(/^(profile|services|sso-session)\s+(["']?)(.*)\2$/, "$1.$3");
 }
 
 /** Unlike this SDK, the one for Go ignores the case of names and removes quotes from values. */

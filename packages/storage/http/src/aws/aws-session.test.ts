@@ -1,8 +1,8 @@
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { dialects } from "@landform/dialect";
@@ -120,6 +120,16 @@ it.each<{ name: string; files: Texts; env?: Texts; want: string | RegExp }>([
   },
   { name: "single sign-on", files: { config: sso, ...ssoToken("corp", future) }, want: "cached" },
   { name: "an expired SSO token", files: { config: sso, ...ssoToken("corp", past) }, want: "refreshed" },
+  ...["R&D.Admin", "Prüfung (alt)", "'a b'"].map((heading) => {
+    const name = heading.replaceAll("'", "");
+    const config = `[profile ${heading}]\nsso_session = ${name}\n${account}\n[sso-session ${heading}]\n${portal}`;
+    return { name, files: { config, ...ssoToken(name, past) }, env: { AWS_PROFILE: name }, want: "refreshed" };
+  }),
+  {
+    name: "an expired legacy token",
+    files: { config: `[default]\n${account}\n${portal}`, ...ssoToken("https://portal.test", past) },
+    want: /expired.*aws sso login/,
+  },
   { name: "no SSO token", files: { config: sso }, want: /aws sso login/ },
   {
     name: "legacy single sign-on",
@@ -157,11 +167,16 @@ it.each([
   { session: "ended", endpoint: `${url}/400`, want: /Token is expired.*aws sso login/ },
 ])("says why an SSO token was not refreshed: $session", async ({ session, endpoint, want }) => {
   const files = { config: sso.replaceAll("corp", session), ...ssoToken(session, past) };
-  // The SDK makes no request the second time.
-  for (const _attempt of [1, 2]) {
-    const { detail } = await open(files, { AWS_ENDPOINT_URL_SSO_OIDC: endpoint }, { maxAttempts: 1 });
-    expect(detail).toMatch(want);
-  }
+  const { detail } = await open(files, { AWS_ENDPOINT_URL_SSO_OIDC: endpoint }, { maxAttempts: 1 });
+  expect(detail).toMatch(want);
+});
+
+it("caches a refreshed SSO token", async () => {
+  const token = ssoToken("corp", past);
+  await open({ config: sso, ...token });
+  const cached = JSON.parse(readFileSync(path.join(homedir(), ".aws", ...Object.keys(token)), "utf8"));
+  expect(cached).toMatchObject({ accessToken: "refreshed", clientId: "c", refreshToken: "r" });
+  expect(Date.parse(cached.expiresAt)).toBeGreaterThan(Date.now());
 });
 
 it("reads endpoints from the profile", async () => {

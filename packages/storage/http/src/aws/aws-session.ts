@@ -1,8 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { messageOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { located, mergeEnvironments, type ProcessEnvironment } from "@landform/system";
+import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import { HttpClient } from "../http-client.js";
+import { credentialPath } from "../sign-in/credential-files.js";
 import { isAwsProblem } from "./aws-problem.js";
 import { loadSharedConfig } from "./aws-profile.js";
 import type { AwsService, AwsSettings } from "./aws-settings.js";
@@ -77,12 +78,17 @@ async function createContext(
 ): Promise<AwsContext | AwsSessionProblem> {
   const env = mergeEnvironments(options.env, { ...settings.env });
   const shared = await loadSharedConfig(env, settings.files, directory);
-  const bundle = settings.caBundle || env.AWS_CA_BUNDLE || selectedProfile({ settings, env, shared }).get("ca_bundle");
-  const ca = bundle ? await readFile(located(directory, bundle), "utf8").catch(() => "") : undefined;
+  const bundle =
+    settings.caBundle ||
+    env.AWS_CA_BUNDLE ||
+    shared.section("profile", settings.overriddenProfile ?? "").get("ca_bundle") ||
+    selectedProfile({ settings, env, shared }).get("ca_bundle");
+  const ca = bundle ? await readFile(credentialPath(bundle, { env, directory }), "utf8").catch(() => "") : undefined;
   if (ca === "") return invalid(`failed to load custom CA bundle PEM file ${bundle}`);
+  const httpsProxy = env.HTTPS_PROXY || env.https_proxy || settings.fallbackHttpsProxy;
   const http = new HttpClient({
     dialect,
-    env,
+    env: httpsProxy ? mergeEnvironments(env, { HTTPS_PROXY: httpsProxy }) : env,
     signal,
     tls: { verifies: !settings.insecure, ...(ca !== undefined && { ca }) },
   });

@@ -1,5 +1,6 @@
 import { parseDuration } from "@landform/diagnostics/go-time";
 import type { ProcessEnvironment } from "@landform/system";
+import { expandPath } from "./expand-path.js";
 
 /** How to reach AWS, and as whom. Empty text means that the environment or the profile decides. */
 export interface AwsSettings {
@@ -14,8 +15,14 @@ export interface AwsSettings {
   readonly caBundle: string;
   /** Variables that arguments override: proxies and the metadata service. */
   readonly env: ProcessEnvironment;
+  /** The proxy for HTTPS if no argument or variable names one. */
+  readonly fallbackHttpsProxy?: string;
   readonly keys: { readonly accessKeyId: string; readonly secretAccessKey: string; readonly sessionToken: string };
   readonly profile: string;
+  /** A profile that gave way to keys in the environment. Its `ca_bundle` still counts. */
+  readonly overriddenProfile?: string;
+  /** Search for credentials as Terraform before 1.6 does. */
+  readonly usesOlderChain?: boolean;
   readonly files: AwsFiles;
   readonly role: AssumedRole | undefined;
   readonly webIdentity: WebIdentity | undefined;
@@ -94,7 +101,7 @@ export function decodeAwsSettings(given: AwsArguments, env: ProcessEnvironment):
     maxAttempts: given.number("max_retries") || defaultAwsSettings.maxAttempts,
     retryMode: given.text("retry_mode"),
     insecure: given.flag("insecure"),
-    caBundle: given.text("custom_ca_bundle"),
+    caBundle: expandPath(given.text("custom_ca_bundle"), env),
     env: overriddenVariables(given),
     keys: {
       accessKeyId: given.text("access_key"),
@@ -144,6 +151,6 @@ function decodeWebIdentity(given: AwsArguments, env: ProcessEnvironment): WebIde
     arn: role.arn || env.AWS_ROLE_ARN || "",
     sessionName: role.sessionName || env.AWS_ROLE_SESSION_NAME,
     token: given.text("web_identity_token") || env.AWS_WEB_IDENTITY_TOKEN,
-    tokenFile: given.text("web_identity_token_file") || env.AWS_WEB_IDENTITY_TOKEN_FILE,
+    tokenFile: expandPath(given.text("web_identity_token_file"), env) || env.AWS_WEB_IDENTITY_TOKEN_FILE,
   };
 }

@@ -1,9 +1,9 @@
 import { awsCredentialsFrom, hasContainerIdentity } from "./ambient-credentials.js";
-import { awsProfileKeys, type Profile } from "./aws-profile.js";
+import { awsProfileKeys, loadSharedConfig, type Profile } from "./aws-profile.js";
 import type { AssumedRole } from "./aws-settings.js";
 import type { AwsCredentials } from "./aws-signature.js";
 import { type AwsContext, namedProfile } from "./client-config.js";
-import { consoleLoginCredentials, singleSignOnCredentials } from "./sign-in.js";
+import { consoleLoginCredentials } from "./console-login.js";
 
 const loadSts = () => import("./sts.js");
 
@@ -23,13 +23,35 @@ async function baseCredentials(context: AwsContext): Promise<AwsCredentials | un
   const { settings, env, http } = context;
   const { sessionToken, ...keys } = settings.keys;
   if (keys.accessKeyId !== "") return { ...keys, ...(sessionToken !== "" && { sessionToken }) };
-  if (settings.profile === "") {
-    const exported = await awsCredentialsFrom("Environment", env, http);
-    if (exported !== undefined) return exported;
-    const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: arn, AWS_ROLE_SESSION_NAME: sessionName } = env;
-    if (tokenFile && arn) return (await loadSts()).assumeWebIdentity(context, { arn, sessionName, tokenFile });
+  const exported = settings.profile === "" ? await awsCredentialsFrom("Environment", env, http) : undefined;
+  if (exported !== undefined) return exported;
+  if (settings.usesOlderChain === true) return olderCredentials(context);
+  return (await exportedWebIdentity(context)) ?? profileCredentials(context, namedProfile(context) || "default", []);
+}
+
+async function exportedWebIdentity(context: AwsContext): Promise<AwsCredentials | undefined> {
+  const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: arn, AWS_ROLE_SESSION_NAME: sessionName } = context.env;
+  if (context.settings.profile !== "" || !tokenFile || !arn) return undefined;
+  return (await loadSts()).assumeWebIdentity(context, { arn, sessionName, tokenFile });
+}
+
+/**
+ * Terraform before 1.6 takes keys in the credentials file first, even if the profile also has a role. If the profile is in
+ * neither the given files nor the usual ones, it takes the role of the container or instance.
+ */
+async function olderCredentials(context: AwsContext): Promise<AwsCredentials | undefined> {
+  const { settings, env, http, directory } = context;
+  const stored = await loadSharedConfig(env, { ...settings.files, config: [] }, directory);
+  const keys = awsProfileKeys(stored.section("profile", settings.profile || env.AWS_PROFILE || "default"));
+  const found = keys ?? (await exportedWebIdentity(context));
+  if (found !== undefined) return found;
+  const name = namedProfile(context) || "default";
+  for (const shared of [context.shared, await loadSharedConfig(env, {}, directory)]) {
+    if (shared.section("profile", name).size > 0) return profileCredentials({ ...context, shared }, name, []);
   }
-  return profileCredentials(context, namedProfile(context) || "default", []);
+  const ambient = await awsCredentialsFrom(ambientSource(env), env, http);
+  if (ambient === undefined && name !== "default") throw missingProfile(name);
+  return ambient;
 }
 
 /** `chain` has the profiles whose `source_profile` led here. */
@@ -39,7 +61,7 @@ async function profileCredentials(
   chain: readonly string[],
 ): Promise<AwsCredentials | undefined> {
   const profile = context.shared.section("profile", name);
-  if (profile.size === 0 && name !== "default") throw new Error(`failed to get shared config profile, ${name}`);
+  if (profile.size === 0 && name !== "default") throw missingProfile(name);
   const keys = awsProfileKeys(profile);
   if (chain.length > 0 && keys !== undefined) return keys;
   if (chain.includes(name)) throw new Error(`source_profile forms a cycle: ${[...chain, name].join(", ")}`);
@@ -68,7 +90,7 @@ async function directCredentials(
   // Some tools write a `credential_process` beside a start URL that lacks an account.
   const usesSso =
     command === undefined ? profile.has("sso_session") || profile.has("sso_start_url") : profile.has("sso_account_id");
-  if (usesSso) return singleSignOnCredentials(context, name);
+  if (usesSso) return (await import("./single-sign-on.js")).singleSignOnCredentials(context, name);
   if (profile.has("login_session")) return consoleLoginCredentials(context, name);
   if (command !== undefined) {
     const printed = await (await import("./credential-process.js")).runCredentialProcess(command, env);
@@ -77,9 +99,15 @@ async function directCredentials(
   }
   if (profile.has("aws_access_key_id") || profile.has("aws_secret_access_key"))
     throw new Error(`the profile "${name}" needs both aws_access_key_id and aws_secret_access_key`);
-  const source =
-    profile.get("credential_source") ?? (hasContainerIdentity(env) ? "EcsContainer" : "Ec2InstanceMetadata");
-  return awsCredentialsFrom(source, env, http);
+  return awsCredentialsFrom(profile.get("credential_source") ?? ambientSource(env), env, http);
+}
+
+function ambientSource(env: AwsContext["env"]): string {
+  return hasContainerIdentity(env) ? "EcsContainer" : "Ec2InstanceMetadata";
+}
+
+function missingProfile(name: string): Error {
+  return new Error(`failed to get shared config profile, ${name}`);
 }
 
 function roleOf(profile: Profile): AssumedRole | undefined {

@@ -7,7 +7,7 @@ import {
   STSClient,
   type STSClientConfig,
 } from "@aws-sdk/client-sts";
-import { located } from "@landform/system";
+import { credentialPath } from "../sign-in/credential-files.js";
 import { type AwsProblem, callAws, isAwsProblem } from "./aws-problem.js";
 import type { AssumedRole, WebIdentity } from "./aws-settings.js";
 import type { AwsCredentials } from "./aws-signature.js";
@@ -32,7 +32,7 @@ export async function assumeRole(
 /** Throws if there is no token or STS refuses. The file is read each time, because Kubernetes rotates it. */
 export async function assumeWebIdentity(context: AwsContext, role: WebIdentity): Promise<AwsCredentials> {
   const file = role.tokenFile ?? "";
-  const token = role.token || (await readFile(located(context.directory, file), "utf8").catch(() => ""));
+  const token = role.token || (await readFile(credentialPath(file, context), "utf8").catch(() => ""));
   if (token === "") throw new Error(`no web identity token: ${JSON.stringify(file)} could not be read`);
   const command = new AssumeRoleWithWebIdentityCommand({ ...sessionInput(role), WebIdentityToken: token });
   const client = new STSClient(clientConfig(context, "sts"));
