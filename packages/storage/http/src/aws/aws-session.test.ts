@@ -130,6 +130,11 @@ it.each<{ name: string; files: Texts; env?: Texts; want: string | RegExp }>([
     files: { config: `[default]\n${account}\n${portal}`, ...ssoToken("https://portal.test", past) },
     want: /expired.*aws sso login/,
   },
+  {
+    name: "the token of an older AWS CLI",
+    files: { config: `[default]\n${account}\n${portal}`, ...ssoToken("https://portal.test", "2099-01-01T00:00:00UTC") },
+    want: "cached",
+  },
   { name: "no SSO token", files: { config: sso }, want: /aws sso login/ },
   {
     name: "legacy single sign-on",

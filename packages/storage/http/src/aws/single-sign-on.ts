@@ -43,7 +43,8 @@ const signInAgain = "Sign in with `aws sso login`.";
 async function currentToken(file: string, profile: string, oidc: ClientConfig | undefined): Promise<string> {
   const cached = await readCache(file);
   const text = (key: string) => (typeof cached[key] === "string" ? cached[key] : "");
-  const remainingMs = Date.parse(text("expiresAt")) - Date.now();
+  // Older versions of the AWS CLI end the time with "UTC".
+  const remainingMs = Date.parse(text("expiresAt").replace(/UTC$/, "Z")) - Date.now();
   if (text("accessToken") === "" || Number.isNaN(remainingMs))
     throw new Error(`the profile "${profile}" has no single sign-on token. ${signInAgain}`);
   if (remainingMs > refreshMarginMs) return text("accessToken");
