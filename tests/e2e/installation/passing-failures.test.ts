@@ -29,7 +29,7 @@ function unavailableModule() {
 describe("after a failure, the same command asks again for", () => {
   it("a unit's source", async () => {
     const { address, options, publish } = unavailableModule();
-    const copier = new SourceCopier(options);
+    const copier = new SourceCopier({ ...options, project: () => ({}) });
     const source = { package: { kind: "remote", address }, copyDirectory: path.join(options.directory, "cache/copy") };
     expect(await copier.fetchSource(source)).toBeUndefined();
     publish();

@@ -61,7 +61,7 @@ export function addedMembers(
   { doubtedObjects }: AddedNotes,
   { context, providers }: PlanRunInput,
 ): Pick<Plan, "doubtedObjects" | "providerPlaces"> {
-  const places = providerPlaces(changes, providers.settings, context.functionAccess?.files?.homeDirectory());
+  const places = providerPlaces(changes, providers.settings, context.functionAccess?.files);
   return { ...(doubtedObjects.length > 0 && { doubtedObjects }), ...(places.size > 0 && { providerPlaces: places }) };
 }
 

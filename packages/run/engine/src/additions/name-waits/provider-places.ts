@@ -1,6 +1,7 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { groupBy } from "@landform/diagnostics";
+import type { FileAccess } from "@landform/lang";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import { attributeText } from "../common/object-names.js";
 import { placeFacts, regionFacts } from "./place-settings.js";
@@ -12,7 +13,7 @@ type Places = Required<Plan>["providerPlaces"];
 export function providerPlaces(
   changes: readonly ResourceInstanceChange[],
   settings: ReadonlyMap<string, Value>,
-  homeDirectory?: string,
+  files?: Pick<FileAccess, "homeDirectory">,
 ): Places {
   const places = new Map<string, ReadonlyMap<string, number>>();
   if (settings.size < 2) return places;
@@ -29,7 +30,7 @@ export function providerPlaces(
   };
   for (const provider of [...new Set(rivals.flat())].toSorted()) {
     const values = settings.get(provider);
-    const place = values === undefined ? [] : placeFacts(values, homeDirectory);
+    const place = values === undefined ? [] : placeFacts(values, files?.homeDirectory());
     if (place.length > 0) places.set(provider, new Map(place.map(([name, text]) => [name, numberOf(text)])));
   }
   return places;
