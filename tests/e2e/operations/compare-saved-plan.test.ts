@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
 import { compare, shell, verdicts } from "../../support/compare.js";
-import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 
 const { LANDFORM_TERRAFORM_1_3: oldTerraform, LANDFORM_TERRAGRUNT_1_0: terragrunt } = process.env;
 const resource = (name, input) => `resource "terraform_data" "${name}" { input = ${input} }\n`;
@@ -91,6 +91,33 @@ describe.skipIf(!haveTerraform)("compare PLAN (needs terraform)", () => {
     shell(box, `git init; cd app; TG_TF_PATH=terraform ${terragrunt} plan -out=tfplan`);
     const { stdout } = await box.run(["-chdir=app", "compare", "-no-color", "tfplan"]);
     expect(stdout).toMatch(/^same +this directory: 1 change/);
+  });
+
+  /** Runs `compare` in a directory that a shell has entered through the link `link`. */
+  async function compareBehindLink(box, directory, plan) {
+    const script = `cd link/${directory} && exec "${landform}" compare -no-color ${plan}`;
+    return verdicts(await box.run(["-c", script], { program: "sh" }));
+  }
+
+  it("sees the paths of a directory that was entered through a link", async () => {
+    const box = sandbox({ "real/app/main.tf": resource("a", '[path.cwd, abspath(path.module), abspath("../x")]') });
+    shell(box, "ln -s real link; cd link; git init; cd app; terraform plan -out=tfplan");
+    expect(await compareBehindLink(box, "app", "tfplan")).toEqual(["same         this directory: 1 change"]);
+  });
+
+  it.skipIf(!terragrunt)("takes the newest plan of a unit, also behind a link (needs terragrunt)", async () => {
+    const box = sandbox({
+      "real/module/main.tf": 'variable "size" { type = number }\nresource "terraform_data" "a" { count = var.size }',
+      "real/app/terragrunt.hcl": 'terraform { source = "../module" }',
+    });
+    const plan = (size, out) =>
+      shell(box, `cd link/app; TG_TF_PATH=terraform ${terragrunt} plan -var=size=${size} -out=${out}`);
+    shell(box, "ln -s real link; git init real");
+    plan(1, "$PWD/tfplan");
+    plan(2, "$PWD/tfplan");
+    expect(await compareBehindLink(box, "app", "tfplan")).toEqual(["same         this directory: 2 changes"]);
+    plan(3, "tfplan");
+    expect(await compareBehindLink(box, "app", "tfplan")).toEqual(["same         this directory: 3 changes"]);
   });
 });
 

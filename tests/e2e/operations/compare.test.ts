@@ -181,6 +181,54 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
     ]);
   });
 
+  it("follows the workspace and the backend of a TF_DATA_DIR outside the checkout", async () => {
+    const { directory: TF_DATA_DIR } = sandbox();
+    const box = sandbox({ "main.tf": partial, "states/prod/terraform.tfstate": stateOfSize(2) });
+    const prepare = "terraform init -backend-config=workspace_dir=states; terraform workspace select prod";
+    shell(box, `export TF_DATA_DIR=${TF_DATA_DIR}; ${prepare}`);
+    const { stdout } = await compare(box, [], { env: { TF_DATA_DIR } });
+    expect(stdout).toMatch(/^same .*: 1 change \[workspace prod; state states.prod.terraform.tfstate\]/);
+  });
+
+  it("prints the arguments that locate a state, and no credential", async () => {
+    const server = await stateServer();
+    server.states.set("/a", stateOfSize(0));
+    const box = sandbox({ "main.tf": `terraform {\n backend "http" {}\n}\n${sized}` });
+    const report = async (...options) =>
+      (await compare(box, ["-all", ...options.map((each) => `-backend-config=${each}`)])).stdout;
+    const apart = await report(`address=${server.url}/a`, "username=ci", "password=hunter2");
+    expect(apart).toContain(`backend_config = { address = "${server.url}/a" }`);
+    expect(apart).toContain("The root blocks leave out username, password.");
+    const inAddress = await report(`address=${server.url.replace("//", "//ci:hunter2@")}/a`);
+    expect(inAddress).toContain("No root block is printed");
+    expect(apart + inAddress).not.toContain("hunter2");
+  });
+
+  it("does not take a denied state for a missing one", async () => {
+    const server = createServer(({ url }, response) => {
+      const status = { "/dev": 200, "/prod": 403 }[url] ?? 404;
+      response.writeHead(status).end(status === 200 ? stateOfSize(0) : "");
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    onTestFinished(() => server.close());
+    const address = (name) => [`${name}.tfbackend`, `address = "http://127.0.0.1:${server.address().port}/${name}"`];
+    const box = sandbox({
+      "main.tf": `terraform {\n backend "http" {}\n}\n${sized}`,
+      ...Object.fromEntries(["dev", "prod", "sandbox"].map(address)),
+    });
+    const result = await compare(box, ["-all"]);
+    expect(verdicts(result)).toEqual([
+      "same         this directory (dev.tfbackend): no changes",
+      expect.stringContaining("not checked  this directory (prod.tfbackend): Its state cannot be read"),
+    ]);
+    expect(result.stdout).toContain("Left out, because they have no state: this directory (sandbox.tfbackend).");
+    box.write({ "landform.roots.hcl": result.stdout.split("add this to landform.roots.hcl:\n")[1] });
+    expect(verdicts(await compare(box, ["-all"]))).toEqual([
+      "same         .@dev: no changes",
+      expect.stringContaining("No environment has used prod.tfbackend."),
+    ]);
+  });
+
   it("ignores -backend-config in a root with a local state, and shows the error of another", async () => {
     const box = sandbox({
       "app/main.tf": 'terraform {\n backend "local" {}\n}',

@@ -1,13 +1,13 @@
 import path from "node:path";
 import process from "node:process";
 import { codeOf, escapeLine, messageOf } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import {
   CheckoutCopy,
   type CompareOptions,
   type Comparison,
   compareRoots,
   compareSavedPlan,
-  environmentForCopy,
   type Verdict,
 } from "@landform/edits/compare";
 import { matchNames, openRoots, type Root, type RootSet, type RootsRun, standaloneRoot } from "@landform/multi-root";
@@ -25,11 +25,12 @@ import {
   environmentText,
   shownName,
 } from "../views/show-comparison.js";
+import { inputsForCopy, withRealFolders } from "./compare-inputs.js";
 import { onDemandIn, rootsOptionsHere } from "./roots-command.js";
 import { unitRunner } from "./unit-runner.js";
 
 export interface CompareArguments
-  extends Pick<CompareOptions, "programs" | "request" | "initArguments" | "backendConfig"> {
+  extends Pick<CompareOptions, "programs" | "request" | "initArguments" | "backendConfig" | "outsideDataDirectory"> {
   /** The plan that the other tool has saved, if one is named. */
   readonly savedPlan: string | undefined;
   /** The `-root` options of `-all`. Undefined without `-all`. */
@@ -42,7 +43,7 @@ const exitCodes: Readonly<Record<Verdict, number>> = { same: 0, not_checked: 1, 
 
 /** Run `compare` in a temporary copy of the code, which is removed however the command ends. Returns the exit code. */
 export async function compareInCopy(given: CommandContext, args: CompareArguments): Promise<number> {
-  const env = environmentForCopy(given.environment?.commonEnv ?? given.env, given.originalDirectory);
+  const { env, outsideDataDirectory } = await inputsForCopy(given, args.patterns !== undefined);
   // With a saved plan the other tool does not run, and its data directory is only read.
   const context = { ...given, ...(args.savedPlan === undefined && { env }), variables: args.variables };
   const interrupts = watchInterrupts(context, "reading");
@@ -52,7 +53,8 @@ export async function compareInCopy(given: CommandContext, args: CompareArgument
     // After a second interrupt, abandoned work can still write there.
     process.once("exit", copy.remove);
     if (args.savedPlan === undefined) await copy.include(copy.top);
-    const exitCode = await interrupts.unlessForced(compareAndShow(context, copy, args, interrupts.graceful));
+    const resolved = { ...args, ...withRealFolders(args, copy.top), outsideDataDirectory };
+    const exitCode = await interrupts.unlessForced(compareAndShow(context, copy, resolved, interrupts.graceful));
     return exitCode === "abandoned" ? 1 : exitCode;
   } catch (error) {
     if (!/^E[A-Z]+$/.test(codeOf(error) ?? "")) throw error;
@@ -90,7 +92,8 @@ async function compareSaved(
   const { terminal, originalDirectory } = context;
   const runner = { ...(await unitRunner(context, signal)), print: dropOutput };
   const project = { ...(await projectOptions(context)), directory: process.cwd() };
-  const comparison = await compareSavedPlan(copy, file, { request, runner, project, originalDirectory, signal });
+  const options = { request, runner, project, originalDirectory, enteredDirectory: workingDirectory(), signal };
+  const comparison = await compareSavedPlan(copy, file, options);
   if (format === "text")
     for (const each of comparison?.environments ?? []) terminal.out(environmentText(each, terminal.style));
   return comparison;

@@ -43,6 +43,7 @@ export function comparisonMarkdown(comparison: Comparison): string {
 
 export function comparisonDocument(comparison: Comparison): string {
   const { verdict, environments, seconds, files, rootsFiles = [], stages = [] } = comparison;
+  const { rootsFileNotes = [], notSelected = [], withoutState = [] } = comparison;
   return formatDocument({
     format_version: "1.1",
     verdict,
@@ -50,7 +51,10 @@ export function comparisonDocument(comparison: Comparison): string {
     seconds: rounded(seconds),
     landform_hcl: files,
     landform_roots_hcl: rootsFiles,
+    landform_roots_notes: rootsFileNotes,
     stages_left_out: stages,
+    not_selected: notSelected,
+    without_state: withoutState,
   });
 }
 
@@ -145,14 +149,17 @@ interface Section {
 }
 
 function closingSections(comparison: Comparison): readonly Section[] {
-  const { environments, verdict, rootsFiles = [], stages = [] } = comparison;
+  const { environments, verdict, rootsFiles = [], rootsFileNotes = [] } = comparison;
   const title = "If a folder that was not checked is no root, leave it out with -root='!=PATH'.";
   const advice = verdict === "not_checked" && environments.length > 1 ? [{ title, lines: [] }] : [];
-  const leftOut = `Stages are left out: ${abridge(stages, mostItems).join(", ")}.`;
   return [
     ...advice,
-    ...(stages.length > 0 ? [{ title: escapeLine(leftOut), lines: [] }] : []),
+    ...sectionsAboutLeftOut(comparison),
     ...sectionsAboutPlans(comparison),
+    ...rootsFileNotes.map(({ text, environments: names }) => ({
+      title: escapeLine(`${text} This concerns ${listOf(names)}.`),
+      lines: [],
+    })),
     ...rootsFiles.map(({ file, text }) => ({
       title: escapeLine(`To run these environments with -all and -root, add this to ${file}:`),
       lines: text
@@ -161,6 +168,21 @@ function closingSections(comparison: Comparison): readonly Section[] {
         .map((line) => escapeLine(line)),
     })),
   ];
+}
+
+function sectionsAboutLeftOut({ stages = [], notSelected = [], withoutState = [] }: Comparison): readonly Section[] {
+  const groups = [
+    ["Stages are left out", stages],
+    ["Left out, because -backend-config selects another environment", notSelected],
+    ["Left out, because they have no state", withoutState],
+  ] as const;
+  return groups.flatMap(([title, names]) =>
+    names.length > 0 ? { title: escapeLine(`${title}: ${listOf(names)}.`), lines: [] } : [],
+  );
+}
+
+function listOf(names: readonly string[]): string {
+  return abridge(names.map(shownName), mostItems).join(", ");
 }
 
 function sectionsAboutPlans({ environments, seconds, files }: Comparison): readonly Section[] {

@@ -5,15 +5,19 @@ import type { Root } from "@landform/multi-root";
 import { mergeEnvironments, withSlashes } from "@landform/system";
 import { compareEnvironment } from "./compare-environment.js";
 import { notChecked, type Outcome, withRealPaths } from "./compare-planners.js";
-import { type ComparedEnvironment, obstacle } from "./comparison.js";
+import { type ComparedEnvironment, type Obstacle, obstacle } from "./comparison.js";
 import { type BackendChoice, findBackends } from "./environments/backend-choices.js";
+import { type BackendFiles, loadBackendFiles } from "./environments/backend-files.js";
+import { blockArguments } from "./environments/block-arguments.js";
+import { checkUndeclaredBackends, declaresBackend } from "./environments/declared-backends.js";
+import { filesMentioning, nameFiles } from "./environments/file-names.js";
 import type { FoundEnvironment } from "./environments/implied-roots.js";
 import { InputFiles } from "./environments/input-files.js";
 import { EnvironmentLister, nameOf } from "./environments/list-environments.js";
 import { filesOfOption } from "./environments/pair-variables.js";
 import { UnusedFiles } from "./environments/unused-files.js";
 import { entriesOf } from "./run/checkout-copy.js";
-import type { Environment, OpenedRoot, Session } from "./run/environment.js";
+import type { Environment, OpenedRoot, Session, VariableConflict } from "./run/environment.js";
 import { openModule } from "./run/open-module.js";
 import { openUnit } from "./run/open-unit.js";
 
@@ -28,6 +32,8 @@ interface Turn {
 export class RootComparer {
   readonly unused = new UnusedFiles();
   readonly undeclared: FoundEnvironment[] = [];
+  /** The names of the environments that are not compared, by the reason. */
+  readonly leftOut = { notSelected: new Set<string>(), noState: new Set<string>() };
   readonly lister: EnvironmentLister;
   readonly #session: Session;
   readonly #inputs: InputFiles;
@@ -46,13 +52,15 @@ export class RootComparer {
   /** Compare each workspace of each backend of a root. */
   async *compare(root: Root, turn: Turn): AsyncGenerator<ComparedEnvironment> {
     const session = this.#session;
-    const { choices, unused } = await findBackends(root, this.#inputs, session);
+    const backendFiles = await loadBackendFiles(root, this.#inputs, session);
+    const choices = await findBackends(root, backendFiles, session);
+    await this.#leaveOut(root, root.name, choices);
     let isListed = true;
-    for (const choice of choices) {
+    for (const choice of choices.filter(({ leftOut }) => leftOut === undefined)) {
       const opened = await (root.unit
         ? openUnit(root, root.unit.directory, session)
         : openModule(choice.root, session));
-      if (opened.kind === "opened") yield* this.#compareBackend(opened, choice, choices, turn);
+      if (opened.kind === "opened") yield* this.#compareBackend(root, opened, choice, choices, turn);
       else if (!choice.isSpare) {
         isListed = false;
         yield this.#resultOf(
@@ -65,45 +73,73 @@ export class RootComparer {
     // Terragrunt still needs a unit's modules when a dependent asks for its outputs.
     if (root.unit) return;
     const { directory, env = {} } = root.options;
-    if (isListed && (root.settings.instance === undefined ? session.hasManyRoots : session.listsWorkspaces)) {
-      const variableFiles = (await this.#inputs.variableFiles(root)).map(({ file }) => file);
-      this.unused.expect(root.name.replace(/@[^@]*$/, ""), directory, [...unused, ...variableFiles]);
-    }
+    if (isListed && (root.settings.instance === undefined ? session.hasManyRoots : session.listsWorkspaces))
+      await this.#expectFiles(root, declaresBackend(root) ? backendFiles : undefined, turn);
     const usual = mergeEnvironments(env, { TF_DATA_DIR: session.runner.env.TF_DATA_DIR });
     for (const each of turn.isLastHere ? [env, usual] : [env])
       await rm(path.dirname(dataDirectoryOf(directory, each).modulesManifest), { recursive: true, force: true });
   }
 
+  /** Name the choices that are left out. Their variable files need no environment. */
+  async #leaveOut(root: Root, rootName: string, choices: readonly BackendChoice[]): Promise<void> {
+    for (const choice of choices) if (choice.leftOut) this.leftOut[choice.leftOut].add(nameOf(rootName, choice));
+    const names = choices.flatMap((choice) => (choice.leftOut ? choice.names : []));
+    if (names.length === 0) return;
+    const compared = choices.flatMap((choice) => (choice.leftOut ? [] : choice.names));
+    const files = (await this.#inputs.variableFiles(root)).map(({ file }) => file);
+    const named = nameFiles(files, root.options.directory, this.#inputs.top, [...names, ...compared]);
+    this.unused.use(filesMentioning(named, names, compared));
+  }
+
+  /** `backendFiles` are those of a root that declares its backends. Any other root has a choice for each. */
+  async #expectFiles(root: Root, backendFiles: BackendFiles | undefined, turn: Turn): Promise<void> {
+    const name = root.name.replace(/@[^@]*$/, "");
+    const variableFiles = (await this.#inputs.variableFiles(root)).map(({ file }) => file);
+    this.unused.expect(name, root.options.directory, [...(backendFiles?.files ?? []), ...variableFiles]);
+    if (backendFiles === undefined || !turn.isLastHere) return;
+    const { leftOut, unread } = await checkUndeclaredBackends(root, backendFiles, this.#session);
+    this.unused.markUnread(name, unread);
+    this.unused.use(leftOut.flatMap(({ files }) => files));
+    await this.#leaveOut(root, name, leftOut);
+  }
+
   async *#compareBackend(
+    declared: Root,
     opened: OpenedRoot,
     choice: BackendChoice,
     choices: readonly BackendChoice[],
     turn: Turn,
   ): AsyncGenerator<ComparedEnvironment> {
     const { root, directory } = opened;
-    const { scratch } = this.#session.copy;
+    const { copy, hasManyRoots } = this.#session;
+    const { scratch } = copy;
     const relative = (file: string): string => withSlashes(path.relative(directory, file));
     const { environments, isIncomplete } = await this.lister.list(opened, choice, choices);
     const backendFiles = (root.backendConfig ?? []).filter((each) => path.isAbsolute(each)).map(scratch.scratchPathOf);
     let isReachable = false;
     for (const environment of environments) {
       this.#session.onStart(environment.name, turn.number);
-      const { variables, inferredFiles, unreadFile } = environment;
+      const { variables, inferredFiles, unreadFile, conflict } = environment;
       const variableFiles = variables.flatMap((each) => filesOfOption(each, scratch));
       this.unused.use([...backendFiles, ...variableFiles]);
-      const outcome = await compareEnvironment(opened, environment, this.#session);
+      const outcome = conflict
+        ? notChecked(conflictObstacle(conflict, relative))
+        : await compareEnvironment(opened, environment, this.#session);
       const result = this.#resultOf(root, environment, {
         ...withEvidence(outcome, unreadFile && relative(unreadFile)),
         backendFiles: backendFiles.map(relative),
         variableFiles: [...automaticFilesIn(directory), ...variableFiles.map(relative)],
         ...(inferredFiles?.length && { inferredFiles: inferredFiles.map(relative) }),
       });
-      if (!root.unit && inferredFiles !== undefined && result.hasNoState === false)
+      const hasLabel = root.settings.instance !== undefined && inferredFiles === undefined;
+      if (hasManyRoots && !root.unit && !hasLabel)
         this.undeclared.push({
+          name: environment.name,
+          workspace: environment.workspace,
           directory: scratch.realPathOf(directory),
           choice,
-          backendFiles: choice.files.map(relative),
-          result,
+          hasOtherBackends: choices.some((each) => each !== choice && !each.isSpare),
+          block: result.verdict === "same" ? await blockArguments(declared, opened, environment, copy) : undefined,
         });
       isReachable ||= outcome.tool !== undefined;
       yield result;
@@ -131,6 +167,13 @@ export class RootComparer {
 function automaticFilesIn(directory: string): readonly string[] {
   const names = entriesOf(directory).map(({ name }) => name);
   return names.filter((name) => /(?:^terraform|\.auto)\.tfvars(?:\.json)?$/.test(name)).sort();
+}
+
+function conflictObstacle({ variable, files }: VariableConflict, relative: (file: string) => string): Obstacle {
+  return obstacle(
+    `${files.map(relative).join(" and ")} are both named after it, and both set ${variable}`,
+    "Declare its var_files in landform.roots.hcl, or pass both with -var-file in the right order.",
+  );
 }
 
 const unlisted = obstacle(

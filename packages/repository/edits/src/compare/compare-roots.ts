@@ -3,7 +3,7 @@ import type { Root, RootSet } from "@landform/multi-root";
 import { withSlashes } from "@landform/system";
 import { RootComparer } from "./compare-root.js";
 import type { ComparedEnvironment, CompareOptions, Comparison } from "./comparison.js";
-import { impliedRootsFiles } from "./environments/implied-roots.js";
+import { impliedRoots } from "./environments/implied-roots.js";
 import type { CheckoutCopy } from "./run/checkout-copy.js";
 import { ToolFinder } from "./run/find-tools.js";
 import { linkPackages, ProviderCache } from "./run/provider-cache.js";
@@ -22,7 +22,8 @@ export async function compareRoots(
   const cache = new ProviderCache(copy.scratch.providers);
   const usualCache = options.runner.env.TF_PLUGIN_CACHE_DIR || options.runner.cliConfig?.sharedDirectory;
   if (usualCache) await linkPackages(path.resolve(usualCache), copy.scratch.providers);
-  const comparer = new RootComparer({ ...options, set, copy, cache, tools: new ToolFinder(options) });
+  const session = { ...options, set, copy, cache, tools: new ToolFinder(options) };
+  const comparer = new RootComparer(session);
   const fromTop = (file: string): string => path.relative(copy.top, copy.scratch.realPathOf(file));
   const environments: ComparedEnvironment[] = [];
   const add = (result: ComparedEnvironment): void => {
@@ -41,13 +42,14 @@ export async function compareRoots(
     }
   }
   for (const result of comparer.unused.results()) add(result);
+  const implied = impliedRoots(comparer.undeclared, session);
   return {
     ...summarize(environments),
     files: filesToCommit(dialects, options.hasManyRoots ? fromTop(set.directory) : undefined),
-    rootsFiles: impliedRootsFiles(comparer.undeclared).map((each) => ({
-      ...each,
-      file: withSlashes(fromTop(each.file)),
-    })),
+    rootsFiles: implied.files.map(({ file, text }) => ({ file: withSlashes(fromTop(file)), text })),
+    rootsFileNotes: implied.notes,
+    notSelected: [...comparer.leftOut.notSelected],
+    withoutState: [...comparer.leftOut.noState],
     stages: [...comparer.lister.stages],
   };
 }

@@ -7,6 +7,8 @@ export interface CompareOptions {
   readonly request: RequestOptions;
   /** The `-backend-config` options of the command. Files have absolute paths. */
   readonly backendConfig: readonly string[];
+  /** The user's `TF_DATA_DIR`, if the tools cannot use it because it is outside the copy. It is only read. */
+  readonly outsideDataDirectory?: string | undefined;
   /** Further arguments for the other tool's `init`. */
   readonly initArguments: readonly string[];
   /** Set for `-all`: addresses start with their root, and each root takes only the variables that it declares. */
@@ -28,10 +30,21 @@ export interface Comparison {
   readonly seconds: Seconds;
   /** The settings with which landform runs as it was compared. Paths start at the top of the repository. */
   readonly files: readonly { readonly file: string; readonly text: string }[];
-  /** The `root` blocks that declare the environments which were paired by name. */
+  /** The `root` blocks that declare the environments which are the same, as they were compared. */
   readonly rootsFiles?: Comparison["files"];
   /** The stages on demand that were left out. */
   readonly stages?: readonly string[];
+  /** Why blocks are missing from `rootsFiles`, and what those there lack. */
+  readonly rootsFileNotes?: readonly RootsFileNote[];
+  /** The environments that were left out, because a passed backend file selects another. */
+  readonly notSelected?: readonly string[];
+  /** The undeclared backend files that were left out, because they have no state and their root has one elsewhere. */
+  readonly withoutState?: readonly string[];
+}
+
+export interface RootsFileNote {
+  readonly text: string;
+  readonly environments: readonly string[];
 }
 
 export interface ComparedEnvironment {

@@ -14,7 +14,9 @@ export interface RootBlock {
 }
 
 /** The arguments of a block. An undefined one is left out. */
-export type RootArguments = Readonly<Record<string, string | readonly string[] | undefined>>;
+export type RootArguments = Readonly<
+  Record<string, string | readonly string[] | ReadonlyMap<string, string> | undefined>
+>;
 
 /** Format the block for the root in the absolute path `directory`, or for one of its environments. */
 export function formatRootBlock(directory: string, given: RootArguments, environment?: string): RootBlock {
@@ -22,13 +24,19 @@ export function formatRootBlock(directory: string, given: RootArguments, environ
   // A roots file does not reach into hidden directories.
   const base = ancestorsOf(directory).find((each) => each === outer || path.basename(each).startsWith(".")) ?? outer;
   const label = nameIn(base, directory) + (environment === undefined ? "" : `@${environment}`);
-  const quoted = (text: string): string => formatValue(stringValue(text));
   const entries = Object.entries(given).flatMap(([name, value]) => (value === undefined ? [] : { name, value }));
   const width = Math.max(...entries.map(({ name }) => name.length));
-  const lines = entries.map(({ name, value }) => {
-    const text = typeof value === "string" ? quoted(value) : `[${value.map(quoted).join(", ")}]`;
-    return `  ${name.padEnd(width)} = ${text}\n`;
-  });
+  const lines = entries.map(({ name, value }) => `  ${name.padEnd(width)} = ${formatArgument(value)}\n`);
   const body = lines.length === 0 ? "{}" : `{\n${lines.join("")}}`;
   return { file: path.join(base, rootsFileName), text: `root ${quoted(label)} ${body}` };
+}
+
+function formatArgument(value: NonNullable<RootArguments[string]>): string {
+  if (typeof value === "string") return quoted(value);
+  if ("length" in value) return `[${value.map(quoted).join(", ")}]`;
+  return `{ ${[...value].map(([name, text]) => `${name} = ${quoted(text)}`).join(", ")} }`;
+}
+
+function quoted(text: string): string {
+  return formatValue(stringValue(text));
 }

@@ -1,11 +1,12 @@
 import { hasErrors } from "@landform/diagnostics";
-import { missingArguments, type Root, stateLocation } from "@landform/multi-root";
-import { chooseDialect, declaredBackend, type Project, settingsInUse } from "@landform/project";
-import { loadUninitializedRoot } from "@landform/repository/states";
-import { isWithin } from "@landform/system";
+import type { Root } from "@landform/multi-root";
+import { chooseDialect, type Project, settingsInUse } from "@landform/project";
 import type { Session } from "../run/environment.js";
-import { groupBackendFiles } from "./group-backend-files.js";
-import type { InputFiles } from "./input-files.js";
+import type { BackendFiles } from "./backend-files.js";
+import { findStates, placeOf } from "./backend-places.js";
+import { declaresBackend, isOtherSelected } from "./declared-backends.js";
+import type { BackendGroup } from "./group-backend-files.js";
+import { selectedBackendConfig } from "./select-backend-files.js";
 
 /** One way to run `init` in a root. */
 export interface BackendChoice {
@@ -19,66 +20,93 @@ export interface BackendChoice {
   readonly place: string | undefined;
   /** The root as it is, or with only its shared files, beside other choices. It counts only where it has a state of its own. */
   readonly isSpare: boolean;
+  /** Why it is only named in the report, and not compared. */
+  readonly leftOut?: "notSelected" | "noState";
 }
 
-export interface RootBackends {
-  readonly choices: readonly BackendChoice[];
-  /** The backend files that fit the root, but that no choice uses. */
-  readonly unused: readonly string[];
-}
-
-/** A root that declares no backend arguments runs with each of its backend files. */
-export async function findBackends(root: Root, inputs: InputFiles, session: Session): Promise<RootBackends> {
+/** A root that declares no backend arguments runs with each of its backend files, or with those that are selected. */
+export async function findBackends(
+  root: Root,
+  found: BackendFiles | undefined,
+  session: Session,
+): Promise<readonly BackendChoice[]> {
   const own: BackendChoice = { root, files: [], names: [], place: undefined, isSpare: false };
-  const candidates = session.hasManyRoots && !root.unit ? await inputs.backendFiles(root) : [];
-  if (candidates.length === 0) return { choices: [own], unused: [] };
-  const { project, location, hasBackend } = await loadUninitializedRoot(root);
-  const files = await filesForBackend(candidates, project);
-  const { instance, backendFiles = [], backendArguments = [] } = root.settings;
-  const isDeclared = instance !== undefined || backendFiles.length + backendArguments.length > 0;
-  if (isDeclared || files.length === 0) return { choices: [own], unused: files };
+  if (isOtherSelected(root, session)) return [{ ...own, leftOut: "notSelected" }];
+  if (found === undefined || declaresBackend(root)) return [own];
+  if (found.selected.length > 0) return selectedChoices(root, found, session);
 
-  const given = session.backendConfig.filter((each) => !files.includes(session.copy.scratch.scratchPathOf(each)));
-  const where = { directory: root.options.directory, top: inputs.top };
-  const { groups, shared } = await groupBackendFiles(files, where, (each) => placeOf(project, [...given, ...each]));
-  const choiceOf = async (ownFiles: readonly string[], names: readonly string[]): Promise<BackendChoice> => {
-    const backendConfig = [...shared, ...given, ...ownFiles];
-    const place = await placeOf(project, backendConfig);
-    const chosen = await withBackendConfig(root, backendConfig, session);
-    return { root: chosen, files: [...shared, ...ownFiles], names, place, isSpare: false };
-  };
+  const { project, location, hasBackend, groups, shared, given } = found;
   const choices: BackendChoice[] = [];
-  for (const group of groups) choices.push(await choiceOf(group.files, group.names));
+  for (const group of groups) choices.push(await choiceOf(root, group, found, session));
   const commonPlace = await placeOf(project, [...shared, ...given]);
   // The last `init` was given more than the shared files, which name no state by themselves.
-  if (groups.length === 0 && commonPlace === undefined && location !== undefined) return { choices: [own], unused: [] };
+  if (groups.length === 0 && commonPlace === undefined && location !== undefined) return [own];
   const known = [undefined, await placeOf(project, given), ...choices.map(({ place }) => place)];
   if (groups.length === 0 || !known.includes(commonPlace))
-    choices.push({ ...(await choiceOf([], [])), isSpare: groups.length > 0 });
-  const hasOwnState = hasBackend && (await hasValidBackend(project));
-  return { choices: hasOwnState ? [...choices, { ...own, isSpare: true }] : choices, unused: [] };
+    choices.push({ ...(await choiceOf(root, noGroup, found, session)), isSpare: groups.length > 0 });
+  if (hasBackend && (await hasValidBackend(project))) choices.push({ ...own, isSpare: true });
+  return leaveOutUnapplied(choices, project);
 }
 
-/** A file beside the root may be for another type of backend. One inside it counts even with errors, so that they show. */
-async function filesForBackend(files: readonly string[], project: Project): Promise<readonly string[]> {
-  if (project.root.module.backend === undefined) return [];
-  const fitting: string[] = [];
-  for (const file of files)
-    if (isWithin(file, project.directory) || (await declaredBackend(project, [file])).value) fitting.push(file);
-  return fitting;
+const noGroup: BackendGroup = { files: [], names: [] };
+
+async function choiceOf(
+  root: Root,
+  group: BackendGroup,
+  found: BackendFiles,
+  session: Session,
+): Promise<BackendChoice> {
+  const { project, shared, given, selected, passed } = found;
+  const backendConfig = selected.includes(group)
+    ? selectedBackendConfig(group, found, passed)
+    : [...shared, ...given, ...group.files];
+  return {
+    root: await withBackendConfig(root, backendConfig, session),
+    files: [...shared, ...group.files],
+    names: group.names,
+    place: await placeOf(project, backendConfig),
+    isSpare: false,
+  };
+}
+
+/** The files of the other environments are not tried, because their backends may be in other accounts. */
+async function selectedChoices(root: Root, found: BackendFiles, session: Session): Promise<readonly BackendChoice[]> {
+  const { project, groups, selected, shared, given } = found;
+  const leftOut = async ({ files, names }: BackendGroup): Promise<BackendChoice> => {
+    const place = await placeOf(project, [...shared, ...given, ...files]);
+    return { root, files, names, place, isSpare: false, leftOut: "notSelected" };
+  };
+  const choices: BackendChoice[] = [];
+  for (const group of groups)
+    choices.push(await (selected.includes(group) ? choiceOf(root, group, found, session) : leftOut(group)));
+  const plain = await leftOut(noGroup);
+  const isFurther = choices.every(({ place }) => place !== plain.place);
+  return isFurther && (await findStates(project, [...shared, ...given])) === "some" ? [...choices, plain] : choices;
+}
+
+/** A backend file without a state is no gap in the evidence, if the root has a state elsewhere. */
+async function leaveOutUnapplied(
+  choices: readonly BackendChoice[],
+  project: Project,
+): Promise<readonly BackendChoice[]> {
+  if (choices.length === 1) return choices;
+  const statesOf = ({ root }: BackendChoice) => findStates(project, root.backendConfig ?? []);
+  const empty = new Set<BackendChoice>();
+  let hasState = false;
+  // The spare choices come last, and need no look once a state is found.
+  for (const choice of choices) {
+    if (choice.isSpare && (hasState || empty.size === 0)) break;
+    const states = await statesOf(choice);
+    hasState ||= states === "some";
+    if (states === "none" && !choice.isSpare) empty.add(choice);
+  }
+  return choices.map((choice) => (hasState && empty.has(choice) ? { ...choice, leftOut: "noState" } : choice));
 }
 
 /** A block may hold a placeholder that every backend file overrides. */
 async function hasValidBackend(project: Project): Promise<boolean> {
   const { value: settings } = await settingsInUse(project);
   return !hasErrors(settings?.type.check?.(settings.config, { ...project, readOnly: true }) ?? []);
-}
-
-async function placeOf(project: Project, backendConfig: readonly string[]): Promise<string | undefined> {
-  const { value: backend } = await declaredBackend(project, backendConfig);
-  if (!backend?.isComplete) return undefined;
-  const address = { ...project, workspace: "default", type: backend.type.name, config: backend.config };
-  return missingArguments(address).length === 0 ? JSON.stringify(stateLocation(address)) : undefined;
 }
 
 /** The dialect follows the state, and the workspace that the checkout has selected belongs to the backend of its last `init`. */

@@ -16,18 +16,22 @@ const genericWord =
 /** These usually mark a file that all environments get, but an environment can have such a name too. */
 export const sharingWords: readonly string[] = ["common", "global", "globals", "shared"];
 
-/** Name the files of one kind of the root in `directory`, which has these `environments`. All paths are absolute. */
+/**
+ * Name the files of one kind of the root in `directory`, which has these `environments`. A part of a path that is
+ * exactly the name of one of the `workspaces` keeps all its words. All paths are absolute.
+ */
 export function nameFiles(
   files: readonly string[],
   directory: string,
   top: string,
   environments: readonly string[] = [],
+  workspaces: readonly string[] = [],
 ): readonly NamedFile[] {
   const ofRoot = wordsOfPath(path.relative(top, directory));
   const unused = sharingWords.filter((word) => !environments.includes(word));
   const named = files.map((file) => {
     const relative = path.relative(directory, file);
-    const steps = stepsOf(relative, [...ofRoot, ...sharingWords]);
+    const steps = stepsOf(relative, [...ofRoot, ...sharingWords], workspaces);
     return { file, steps: steps.length > 0 ? steps : stepsOf(relative, [...ofRoot, ...unused]) };
   });
   if (named.every(({ steps }) => steps.length === 0)) return named;
@@ -35,6 +39,11 @@ export function nameFiles(
   return named.map((each) =>
     each.steps.length > 0 ? each : { ...each, steps: stepsOf(path.relative(directory, each.file)) },
   );
+}
+
+/** The name of a variable file without its extension. */
+export function stemOf(file: string): string {
+  return path.basename(file).replace(/\.tfvars(?:\.json)?$/, "");
 }
 
 /** The words of a path that can name an environment or a root. */
@@ -83,8 +92,28 @@ export function filesNamedAfter(
     .map(({ file }) => file);
 }
 
-function stepsOf(relative: string, ignored = sharingWords): readonly string[] {
+/**
+ * The files that have one of the `names` among their words, as `prod-eu.tfvars` has `prod`. It does not count as a part of
+ * one of the `others`, such as `pre-prod`.
+ */
+export function filesMentioning(
+  files: readonly NamedFile[],
+  names: readonly string[],
+  others: readonly string[],
+): readonly string[] {
+  const has = (text: string, name: string): boolean => `-${text}-`.includes(`-${name}-`);
+  return files.flatMap(({ file, steps }) => {
+    const text = steps.join("-");
+    const isOfOther = (name: string): boolean => others.some((other) => has(text, other) && has(other, name));
+    return names.some((name) => has(text, name) && !isOfOther(name)) ? file : [];
+  });
+}
+
+function stepsOf(relative: string, ignored = sharingWords, workspaces: readonly string[] = []): readonly string[] {
   const isTelling = (word: string): boolean => word !== "" && !genericWord.test(word) && !ignored.includes(word);
-  const steps = relative.toLowerCase().split(/[\\/.]/);
-  return steps.map((step) => step.split(/[-_]/).filter(isTelling).join("-")).filter((step) => step !== "");
+  const reduce = (step: string): string => step.toLowerCase().split(/[-_]/).filter(isTelling).join("-");
+  return relative
+    .split(/[\\/.]/)
+    .flatMap((step) => (workspaces.includes(step) ? namesOfWorkspace(step) : reduce(step)))
+    .filter((step) => step !== "");
 }

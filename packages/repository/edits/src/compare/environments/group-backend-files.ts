@@ -3,7 +3,7 @@
 import { groupByName, nameFiles, sharingWords } from "./file-names.js";
 
 /** Equal for two lists of backend files that lead to the same states. Undefined if their arguments are not complete. */
-type PlaceOf = (files: readonly string[]) => Promise<string | undefined>;
+export type PlaceOf = (files: readonly string[]) => Promise<string | undefined>;
 
 export interface BackendGroup {
   readonly files: readonly string[];

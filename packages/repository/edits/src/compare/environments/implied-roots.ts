@@ -1,36 +1,98 @@
 import { groupBy } from "@landform/diagnostics";
-import { formatRootBlock } from "@landform/repository";
-import type { ComparedEnvironment, Comparison } from "../comparison.js";
+import { formatRootBlock, type RootBlock } from "@landform/repository";
+import type { Comparison, RootsFileNote } from "../comparison.js";
+import type { Session } from "../run/environment.js";
 import type { BackendChoice } from "./backend-choices.js";
+import type { BlockArguments } from "./block-arguments.js";
 
-/** An environment that no roots file declares. */
+/** An environment that has no name in a roots file. */
 export interface FoundEnvironment {
+  readonly name: string;
+  readonly workspace: string;
   /** The real directory of its root. */
   readonly directory: string;
   readonly choice: BackendChoice;
-  /** The backend files that were chosen by name, relative to the root. */
-  readonly backendFiles: readonly string[];
-  readonly result: ComparedEnvironment;
+  /** Its root has further backends, which may have been left out. */
+  readonly hasOtherBackends: boolean;
+  /** Undefined unless it is the same. */
+  readonly block: BlockArguments | undefined;
 }
 
-/** The `root` blocks that declare these environments, by roots file. Paths of roots files are absolute. */
-export function impliedRootsFiles(found: readonly FoundEnvironment[]): Comparison["files"] {
-  const blocks = [...groupBy(found, ({ directory }) => directory).values()].flatMap((ofRoot) =>
-    ofRoot.flatMap(({ directory, choice, backendFiles, result: { workspace, inferredFiles = [] } }) => {
-      const given = {
-        backend_files: backendFiles.length > 0 ? backendFiles : undefined,
-        workspace: workspace === "default" ? undefined : workspace,
-        var_files: inferredFiles.length > 0 ? inferredFiles : undefined,
-      };
-      const { instance, workspace: declared } = choice.root.settings;
-      const isAlone = ofRoot.length === 1 && instance === undefined && (declared ?? workspace) === workspace;
-      if (isAlone && Object.values(given).every((each) => each === undefined)) return [];
-      const names = new Set([choice.names[0], given.workspace].filter((name) => name !== undefined));
-      return formatRootBlock(directory, given, isAlone ? undefined : [...names].join("-") || "default");
-    }),
+export interface ImpliedRoots {
+  /** Their paths are absolute. */
+  readonly files: Comparison["files"];
+  readonly notes: readonly RootsFileNote[];
+}
+
+/** The `root` blocks that declare the environments which are the same, by roots file. */
+export function impliedRoots(found: readonly FoundEnvironment[], session: Session): ImpliedRoots {
+  const hasValues = session.set.variables.some(({ kind }) => kind === "value");
+  const byState = groupBy(found, ({ block }) => block?.state);
+  const blocks: RootBlock[] = [];
+  const notes: { readonly name: string; readonly text: string }[] = [];
+  for (const [directory, ofRoot] of groupBy(found, (each) => each.directory)) {
+    const labels = declaredLabels(directory, session);
+    for (const environment of ofRoot) {
+      const { name, block, hasOtherBackends } = environment;
+      if (block === undefined) continue;
+      const isAlone = ofRoot.length === 1 && labels.size === 0 && !hasOtherBackends;
+      if (isAlone && Object.values(block.values).every((each) => each === undefined)) continue;
+      const isShared =
+        block.state !== undefined && byState.get(block.state)?.some((each) => each.directory !== directory);
+      const refusal = hasValues ? afterValues : isShared ? sharedState : refusalOf(block, isAlone);
+      const text = refusal ?? noteOnWithheld(block);
+      if (text !== undefined) notes.push({ name, text });
+      if (refusal !== undefined) continue;
+      const label = isAlone ? undefined : freeLabel(environment, labels);
+      if (label !== undefined) labels.add(label);
+      blocks.push(formatRootBlock(directory, block.values, label));
+    }
+  }
+  return {
+    files: [...groupBy(blocks, ({ file }) => file)].map(([file, own]) => ({
+      file,
+      text: `${own.map(({ text }) => text).join("\n\n")}\n`,
+    })),
+    notes: [...groupBy(notes, ({ text }) => text)].map(([text, own]) => ({
+      text,
+      environments: own.map(({ name }) => name),
+    })),
+  };
+}
+
+const afterValues =
+  "No root block is printed after -var, because a block would lack that value or freeze it. To get blocks, set it in a variable file or as TF_VAR_NAME.";
+const sharedState =
+  "No root block is printed for environments of different roots that have one state. Declare only the one that owns it.";
+const otherValues =
+  "No root block is printed where the roots file's variables or inputs would give other values than were compared. Write it yourself.";
+const otherState =
+  "No root block is printed where the state is located by your last init, or by an argument that may hold a credential. Pass a backend file instead.";
+
+/** A root without environments keeps the arguments of its last `init`, unless its block names others. */
+function refusalOf({ values, withheld, locatesState, getsOtherValues }: BlockArguments, isAlone: boolean) {
+  if (getsOtherValues) return otherValues;
+  const keepsBackend = isAlone && !values.backend_files && !values.backend_config && withheld.length === 0;
+  return locatesState || keepsBackend ? undefined : otherState;
+}
+
+function noteOnWithheld({ withheld }: BlockArguments): string | undefined {
+  if (withheld.length === 0) return undefined;
+  return `The root blocks leave out ${withheld.join(", ")}. Keep passing that to init with -backend-config.`;
+}
+
+function declaredLabels(directory: string, { set, copy }: Session): Set<string> {
+  const here = [...set.roots.values()].filter(
+    ({ options }) => copy.scratch.realPathOf(options.directory) === directory,
   );
-  return [...groupBy(blocks, ({ file }) => file)].map(([file, own]) => ({
-    file,
-    text: `${own.map(({ text }) => text).join("\n\n")}\n`,
-  }));
+  return new Set(here.flatMap(({ settings }) => settings.instance ?? []));
+}
+
+/** Two blocks with one label would be merged into one environment. */
+function freeLabel({ choice, workspace }: FoundEnvironment, taken: ReadonlySet<string>): string {
+  const names = new Set([...choice.names.slice(0, 1), ...(workspace === "default" ? [] : [workspace])]);
+  const wanted = [...names].join("-").replace(/^\W|[^\w.-]/g, "_") || "default";
+  let label = wanted;
+  for (let number = 2; taken.has(label); number++) label = `${wanted}-${number}`;
+  return label;
 }

@@ -58,13 +58,21 @@ export class EnvironmentLister {
     const isUnused = workspace === "default" && !isOnlyDefault && !listed?.includes(workspace);
     const undeclared = isDeclared || isUnused ? others : [workspace, ...others].sort();
 
+    const workspaces = [...taken, ...others];
+    const selectedNames = choices.flatMap(({ names, leftOut }) => (leftOut === "notSelected" ? [] : names));
+    const allBackendNames = choices.flatMap(({ names }) => names);
     const pairing = {
       directory: opened.directory,
       top: this.#inputs.top,
       scratch: copy.scratch,
-      files: root.unit || undeclared.length === 0 ? [] : await this.#inputs.variableFiles(root),
+      files:
+        root.unit || undeclared.length === 0
+          ? []
+          : await this.#inputs.variableFilesOfWorkspaces(root, workspaces, project.root.module.variables),
       backendNames: choice.names,
-      allNames: [...choices.flatMap(({ names }) => names), ...[...taken, ...others].flatMap(namesOfWorkspace)],
+      allBackendNames,
+      unselectedNames: allBackendNames.filter((name) => !selectedNames.includes(name)),
+      workspaces,
     };
     const environments: Environment[] = isDeclared && !choice.isSpare ? [own] : [];
     for (const each of isDeclared && choice.isSpare ? [workspace, ...others] : undeclared) {

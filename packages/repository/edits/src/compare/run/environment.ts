@@ -49,6 +49,13 @@ export interface Environment {
   readonly inferredFiles?: readonly string[];
   /** A variable file which suggests that this environment needs one, although it has got none. */
   readonly unreadFile?: string | undefined;
+  readonly conflict?: VariableConflict | undefined;
+}
+
+/** Two files that are named after one environment, and set the same variable. */
+export interface VariableConflict {
+  readonly variable: string;
+  readonly files: readonly [string, string];
 }
 
 /** The summary and the place of the first error. Its detail is left out, because it may quote values. */

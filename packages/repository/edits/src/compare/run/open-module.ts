@@ -33,7 +33,10 @@ export async function openModule(given: Root, session: Session): Promise<OpenedR
   const realDirectory = copy.scratch.realPathOf(directory);
   const real = dataDirectoryOf(realDirectory, env);
   // The record of the team's last `init` has the arguments that it was given.
-  const record = [dataDirectoryOf(realDirectory, ownEnv), real].find((each) => existsSync(each.backendState));
+  const { outsideDataDirectory: outside } = session;
+  const record = (outside === undefined ? [ownEnv, env] : [{ TF_DATA_DIR: outside }])
+    .map((each) => dataDirectoryOf(realDirectory, each))
+    .find((each) => existsSync(each.backendState));
   rmSync(data.backendState, { force: true });
   if (record && !root.backendConfig?.length) cpSync(record.backendState, data.backendState, { dereference: true });
 

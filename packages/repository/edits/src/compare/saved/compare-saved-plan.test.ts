@@ -38,6 +38,7 @@ it("hides an unmarked copy of a secret that only the saved plan has", async () =
   onTestFinished(() => copy.close());
   const { environments } = await compareSavedPlan(copy, "tfplan", {
     project: { dialect, directory },
+    enteredDirectory: directory,
     originalDirectory: directory,
     request: {},
     runner: { env: {}, program: "landform" },

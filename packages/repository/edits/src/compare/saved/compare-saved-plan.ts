@@ -27,6 +27,8 @@ export interface SavedPlanOptions extends Pick<CompareOptions, "request" | "runn
   readonly project: ProjectOptions & { readonly directory: string };
   /** The directory in which the command was typed, which is `path.cwd`. */
   readonly originalDirectory: string;
+  /** The working directory as the shell has entered it, which may be through a symbolic link. */
+  readonly enteredDirectory: string;
 }
 
 /** Compare a plan that the other tool has saved with one that landform makes from the same inputs. Undefined if interrupted. */
@@ -36,7 +38,7 @@ export async function compareSavedPlan(
   options: SavedPlanOptions,
 ): Promise<Comparison | undefined> {
   const here = options.project.directory;
-  const { file, directories } = await locatePlan(savedPlan, here, options.runner);
+  const { file, directories } = await locatePlan(savedPlan, here, options.enteredDirectory, options.runner);
   const saved = await readSavedPlan(file, { ...options.project, directory: directories[0] });
   if (saved.kind === "obstacle")
     return { ...summarize([{ name: ".", root: ".", workspace: "", savedPlan, ...notChecked(saved) }]), files: [] };
@@ -86,11 +88,13 @@ async function compareIn(
     workspace: project.workspace,
     state: { backendConfig: [], variables: options.project.variables ?? [] },
   });
-  const originalDirectory = directory === options.project.directory ? options.originalDirectory : directory;
+  const isHere = directory === options.project.directory;
+  const entered = isHere ? options.enteredDirectory : directory;
+  const originalDirectory = isHere ? options.originalDirectory : entered;
   const planTime = saved.plan.timestamp;
   const readFiles = new Set<string>();
   const prepare = async (each: Project) => ({
-    project: recordingReads(withCheckoutPaths(each, copy), readFiles),
+    project: recordingReads(withCheckoutPaths(each, copy, entered), readFiles),
     originalDirectory,
     planTime,
   });
