@@ -204,6 +204,30 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
     expect(apart + inAddress).not.toContain("hunter2");
   });
 
+  it.each([
+    {
+      name: "two roots that have one state",
+      files: { "b/main.tf": partial, "prod.tfbackend": 'path = "../prod.tfstate"' },
+      says: "different roots that have one state",
+    },
+    {
+      name: "a passed file that overrides the roots file's variables",
+      files: {
+        "a/prod.tfbackend": 'path = "../prod.tfstate"',
+        "a/prod.tfvars": "size = 0",
+        "landform.roots.hcl": 'root "a" { variables = { size = 5 } }',
+      },
+      args: ["-var-file=a/prod.tfvars"],
+      says: "would give other values than were compared",
+    },
+  ])("prints no root block for $name", async ({ files, args = [], says }) => {
+    const box = sandbox({ ".git/HEAD": "", "a/main.tf": partial, "prod.tfstate": stateOfSize(0), ...files });
+    expect(JSON.parse((await compare(box, ["-all", "-json", ...args])).stdout)).toMatchObject({
+      landform_roots_hcl: [],
+      landform_roots_notes: [{ text: expect.stringContaining(says) }],
+    });
+  });
+
   it("does not take a denied state for a missing one", async () => {
     const server = createServer(({ url }, response) => {
       const status = { "/dev": 200, "/prod": 403 }[url] ?? 404;

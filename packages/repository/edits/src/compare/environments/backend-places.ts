@@ -33,7 +33,9 @@ export async function findStates(
 ): Promise<"some" | "none" | "unknown"> {
   const { value: backend } = await declaredBackend(project, backendConfig);
   if (backend === undefined || (await placeOf(project, backendConfig)) === undefined) return "unknown";
-  const opened = withBackend({ ...project, workspace: "default" }, { ...backend, kind: "resolved" });
+  // Any dialect can tell whether a state exists, so the state need not confirm this one.
+  const { unconfirmed: _, ...dialect } = project.dialect;
+  const opened = withBackend({ ...project, dialect, workspace: "default" }, { ...backend, kind: "resolved" });
   const listed = await usedWorkspaces(opened);
   let isCertain = listed !== undefined;
   for (const workspace of new Set(["default", ...(listed ?? [])])) {

@@ -36,7 +36,8 @@ export function impliedRoots(found: readonly FoundEnvironment[], session: Sessio
       const { name, block, hasOtherBackends } = environment;
       if (block === undefined) continue;
       const isAlone = ofRoot.length === 1 && labels.size === 0 && !hasOtherBackends;
-      if (isAlone && Object.values(block.values).every((each) => each === undefined)) continue;
+      const isEmpty = isAlone && Object.values(block.values).every((each) => each === undefined);
+      if (isEmpty && refusalOf(block, isAlone) === undefined) continue;
       const isShared =
         block.state !== undefined && byState.get(block.state)?.some((each) => each.directory !== directory);
       const refusal = hasValues ? afterValues : isShared ? sharedState : refusalOf(block, isAlone);
