@@ -4,6 +4,7 @@ import { compare, shell, verdicts } from "../../support/compare.js";
 import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 
 const { LANDFORM_TERRAFORM_1_3: oldTerraform, LANDFORM_TERRAGRUNT_1_0: terragrunt } = process.env;
+const mirror = process.env.LANDFORM_TEST_MIRROR;
 const resource = (name, input) => `resource "terraform_data" "${name}" { input = ${input} }\n`;
 
 describe.skipIf(!haveTerraform)("compare PLAN (needs terraform)", () => {
@@ -102,6 +103,17 @@ describe.skipIf(!haveTerraform)("compare PLAN (needs terraform)", () => {
   it("sees the paths of a directory that was entered through a link", async () => {
     const box = sandbox({ "real/app/main.tf": resource("a", '[path.cwd, abspath(path.module), abspath("../x")]') });
     shell(box, "ln -s real link; cd link; git init; cd app; terraform plan -out=tfplan");
+    expect(await compareBehindLink(box, "app", "tfplan")).toEqual(["same         this directory: 1 change"]);
+  });
+
+  it.skipIf(!mirror)("lets a program resolve that link, or keep it (needs LANDFORM_TEST_MIRROR)", async () => {
+    const data = 'data "external" "a" {\n program = ["sh", "paths.sh"]\n query = { given = path.cwd }\n}\n';
+    const box = sandbox({
+      "real/app/main.tf": data + resource("a", "[data.external.a.result, data.external.a.query]"),
+      "real/app/paths.sh": `printf '{"physical": "%s", "logical": "%s"}' "$(pwd -P)" "$(pwd)"`,
+    });
+    shell(box, "ln -s real link; git init real");
+    shell(box, `cd link/app; terraform init -plugin-dir=${mirror}; terraform plan -out=tfplan`);
     expect(await compareBehindLink(box, "app", "tfplan")).toEqual(["same         this directory: 1 change"]);
   });
 

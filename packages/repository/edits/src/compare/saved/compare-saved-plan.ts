@@ -94,7 +94,7 @@ async function compareIn(
   const planTime = saved.plan.timestamp;
   const readFiles = new Set<string>();
   const prepare = async (each: Project) => ({
-    project: recordingReads(withCheckoutPaths(each, copy, entered), readFiles),
+    project: recordingReads(withCheckoutPaths(each, copy, entered, saved), readFiles),
     originalDirectory,
     planTime,
   });
