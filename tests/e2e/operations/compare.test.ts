@@ -228,6 +228,14 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
     });
   });
 
+  it("counts a variable file that is a dangling link as unused", async () => {
+    const box = sandbox({ ".git/HEAD": "", "a/main.tf": partial, "a/terraform.tfstate": stateOfSize(0) });
+    shell(box, "ln -s ../../secrets/prod.tfvars a/prod.tfvars; ln -s gone a/notes.txt");
+    const { code, stdout } = await box.run(["compare", "-all", "-no-color"]);
+    expect(stdout).toContain("No environment has used prod.tfvars. Decrypt or correct");
+    expect(code).toBe(1);
+  });
+
   it("does not take a denied state for a missing one", async () => {
     const server = createServer(({ url }, response) => {
       const status = { "/dev": 200, "/prod": 403 }[url] ?? 404;

@@ -35,6 +35,7 @@ export class InputFiles {
     const roots = [...new Set(environments.map(({ directory }) => path.resolve(directory)))];
     const withSettings = await findBackendFiles(this.top, repository, hasStateArgument);
     const untied = (await repository.untiedVariableFiles()).map((file) => path.resolve(file));
+    const unreadable = [...untied.filter(isUnreadable), ...this.#danglingVariableFiles()];
     return {
       environments,
       roots,
@@ -45,7 +46,7 @@ export class InputFiles {
           .filter((file) => !otherKindOfFile.test(file))
           .map((file) => [file, rootsOfFile(file, roots, !namesOneState(file))]),
       ),
-      rootsOfUnreadable: new Map(untied.filter(isUnreadable).map((file) => [file, rootsOfFile(file, roots, true)])),
+      rootsOfUnreadable: new Map(unreadable.map((file) => [file, rootsOfFile(file, roots, true)])),
     };
   });
 
@@ -101,6 +102,12 @@ export class InputFiles {
     return [...tied, ...unreadable].filter(
       ({ file }) => !isBackendFile(file) && !isExample(file, directory) && !isOfStage(directory, file, root.settings),
     );
+  }
+
+  /** A link to a checkout of secrets, say, that is not there. Hidden folders such as `.terraform` have no inputs. */
+  #danglingVariableFiles(): readonly string[] {
+    const isHidden = (file: string): boolean => /(?:^|[\\/])\./.test(path.relative(this.top, file));
+    return [...this.#session.copy.danglingLinks].filter((file) => isVariablesFile(file) && !isHidden(file));
   }
 }
 

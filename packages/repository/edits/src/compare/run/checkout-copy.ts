@@ -37,6 +37,8 @@ export class CheckoutCopy {
   readonly scratch = new ScratchDirectory(this.temporary);
   /** The real top of the repository. */
   readonly top: string;
+  /** The links that lead nowhere, by the paths that they would have in the copy, which lacks them. */
+  readonly danglingLinks = new Set<string>();
   readonly #guard = guardDirectory(this.temporary);
   readonly #mirrored = new Set<string>();
   readonly #copied = new Set<string>();
@@ -98,7 +100,10 @@ export class CheckoutCopy {
 
   /** A link to a file outside the checkout becomes a file, so that nothing is written through it. */
   #copyEntry(entry: Dirent, from: string, to: string): void {
-    if (!existsSync(from)) return;
+    if (!existsSync(from)) {
+      if (entry.isSymbolicLink()) this.danglingLinks.add(to);
+      return;
+    }
     const found = statSync(from);
     const target = realpathSync(from);
     const staysInside = entry.isSymbolicLink() && isWithin(target, this.top) && isWithin(from, this.top);
