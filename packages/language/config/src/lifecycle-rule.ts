@@ -9,5 +9,7 @@ export interface LifecycleRuleConfig {
   readonly preventDestroy: Expression | undefined;
   readonly createBeforeDestroy: Expression | undefined;
   readonly allowSharedDestroy: Expression | undefined;
+  readonly rollout: Expression | undefined;
+  readonly rolloutWith: Expression | undefined;
   readonly range: SourceRange;
 }

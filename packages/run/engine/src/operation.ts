@@ -6,7 +6,7 @@ import type { Diagnostic, DiagnosticSink, Log, SourceRange } from "@landform/dia
 import type { Dialect } from "@landform/dialect";
 import type { Expression, Scope } from "@landform/hcl";
 import type { FunctionOptions } from "@landform/lang";
-import type { Action, InvocationEvent, Plan, PlanMode, VariablePlace } from "@landform/plan";
+import type { Action, InvocationEvent, Plan, PlanMode, VariablePlace, WaveEvent } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { ApplyJournal, State } from "@landform/state";
 import type { ApplyGuard } from "./apply-guard.js";
@@ -203,7 +203,7 @@ export interface ApplyResult {
 }
 
 /** A progress event, for the UI and logs. */
-export type EngineEvent = ResourceEvent | InvocationEvent;
+export type EngineEvent = ResourceEvent | InvocationEvent | WaveEvent;
 
 /** A progress event of a resource instance. `id` identifies the object to the user. */
 export type ResourceEvent =

@@ -58,6 +58,7 @@ export {
   testSummaryLine,
   testSummaryStart,
 } from "./log/test-lines.js";
+export { waveLine, waveText } from "./log/wave-line.js";
 export { formatOutputs, type OutputsDocument, type OutputValueDocument, outputsDocument } from "./outputs-document.js";
 export type {
   ActionWord,

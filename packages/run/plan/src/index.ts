@@ -72,6 +72,7 @@ export type {
 export { isForgettingReplace, isReplace } from "./plan.js";
 export { formatPreviousAddress, formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";
+export type { MemberStanding, Rollout, Wave, WaveEvent, WaveMember } from "./rollout.js";
 export {
   concealSecrets,
   givenSecret,

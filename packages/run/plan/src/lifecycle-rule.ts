@@ -9,6 +9,8 @@ export interface LifecycleRule {
   readonly createBeforeDestroy: boolean;
   /** Only planning needs it, so a saved plan does not have it. */
   readonly allowSharedDestroy?: boolean;
+  /** `rollout` and `rollout_with`. */
+  readonly rollout?: { readonly size: number; readonly with: readonly AddressPattern[] };
 }
 
 /** A part of a resource, such as `rule[*].tags["a"]`. */

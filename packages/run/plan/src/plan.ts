@@ -3,6 +3,7 @@ import type { Path, Type, Value } from "@landform/cty";
 import type { CheckResult, State } from "@landform/state";
 import type { ActionInvocation } from "./action-invocation.js";
 import type { LifecycleRule } from "./lifecycle-rule.js";
+import type { Rollout } from "./rollout.js";
 import type { VariableSource } from "./variable-source.js";
 
 /** The planned changes, with everything that `apply` and `show` need. */
@@ -32,6 +33,8 @@ export interface Plan {
   readonly forceReplace: readonly string[];
   /** The rules of `landform.hcl`, in its order, if it has any. The apply follows these. */
   readonly lifecycleRules?: readonly LifecycleRule[];
+  /** The rollouts that have waves, in the order of the apply. Absent if there are none. */
+  readonly rollouts?: readonly Rollout[];
   /** The address of the action that the plan is limited to. */
   readonly invoke?: string;
   /** Set by a minimal refresh: how many objects were planned from the stored state without being read. */

@@ -14,6 +14,10 @@ export function withEventLog(listener: Listener | undefined, log: Log): Listener
 }
 
 function logEvent(event: EngineEvent, log: Log): void {
+  if (event.kind === "waveStart") {
+    log.info?.(`${event.label}: starting wave ${event.number} of ${event.count}`);
+    return;
+  }
   if ("invocation" in event) {
     // The messages of an action may be secret.
     log.debug?.(`${formatAbsActionInstance(event.invocation.address)}: ${event.kind}`);

@@ -2,12 +2,14 @@ import { formatAbsActionInstance, formatAbsResourceInstance, formatModule, forma
 import type { Diagnostic } from "@landform/diagnostics";
 import type { EngineEvent, ResourceEvent, TestStatus } from "@landform/engine";
 import type { ModuleEvent } from "@landform/installer";
-import type { InvocationEvent } from "@landform/plan";
+import type { InvocationEvent, WaveEvent } from "@landform/plan";
 import type { ProviderEvent } from "@landform/project";
 
 /** Progress of an operation, told apart by `kind`. Events are plain data, and addresses are strings. */
 export type ProjectEvent =
   | WithAddress<ResourceEvent | InvocationEvent>
+  /** A wave of a rollout starts. `address` repeats the label. */
+  | WithAddress<WaveEvent>
   | { readonly kind: "moduleInstalled" | "providerInstalled"; readonly address: string }
   /** Taking or releasing the state lock is slow. */
   | { readonly kind: "lockWait" }
@@ -19,6 +21,7 @@ type WithAddress<Event> = Event extends unknown
   : never;
 
 export function fromEngineEvent(event: EngineEvent): ProjectEvent {
+  if (event.kind === "waveStart") return { ...event, address: event.label };
   if ("invocation" in event) {
     const { invocation, ...rest } = event;
     return { ...rest, address: formatAbsActionInstance(invocation.address) };

@@ -31,6 +31,8 @@ const schema: BodySchema = {
     { name: "prevent_destroy" },
     { name: "create_before_destroy" },
     { name: "allow_shared_destroy" },
+    { name: "rollout" },
+    { name: "rollout_with" },
   ],
   blocks: [],
 };
@@ -48,12 +50,21 @@ function decodeRule(block: Block, diags: DiagnosticSink): LifecycleRuleConfig | 
       "create_before_destroy orders whole blocks, so it cannot be set for some instances only. Move it to a rule whose pattern has no keys.";
     diags.add({ severity: "error", summary: "Invalid lifecycle rule", detail, subject: createBeforeDestroy.range });
   }
+  const rollout = attributes.get("rollout")?.expression;
+  const rolloutWith = attributes.get("rollout_with")?.expression;
+  if (rolloutWith !== undefined && rollout === undefined) {
+    const detail =
+      "rollout_with has no effect without rollout. Add rollout = 1, or another number of members that may change at a time.";
+    diags.add({ severity: "error", summary: "Invalid lifecycle rule", detail, subject: rolloutWith.range });
+  }
   return {
     pattern,
     ignoreChanges: attributes.get("ignore_changes")?.expression,
     preventDestroy: attributes.get("prevent_destroy")?.expression,
     createBeforeDestroy,
     allowSharedDestroy: attributes.get("allow_shared_destroy")?.expression,
+    rollout,
+    rolloutWith,
     range,
   };
 }

@@ -4,6 +4,7 @@ import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { LifecycleRule } from "@landform/plan";
 import { functionsFor } from "../evaluate/functions.js";
 import type { InputValues, OperationContext } from "../operation.js";
+import { evaluateRollout, type WrittenPattern } from "./evaluate-rollout.js";
 import { ignoredPaths, type WrittenPath } from "./ignored-paths.js";
 import { evaluateSwitch, invalidRule, type RuleScope } from "./rule-scope.js";
 
@@ -11,6 +12,7 @@ import { evaluateSwitch, invalidRule, type RuleScope } from "./rule-scope.js";
 export interface EvaluatedRule extends LifecycleRule {
   readonly config: LifecycleRuleConfig;
   readonly written: readonly WrittenPath[];
+  readonly writtenSiblings?: readonly WrittenPattern[];
 }
 
 /**
@@ -37,6 +39,7 @@ export function evaluateRules(
       ...(config.allowSharedDestroy && {
         allowSharedDestroy: evaluateSwitch(config.allowSharedDestroy, scope) === true,
       }),
+      ...evaluateRollout(config, scope),
     };
   });
 }

@@ -12,6 +12,7 @@ import type {
   PlanMode,
   RelevantAttribute,
 } from "../plan.js";
+import type { Rollout } from "../rollout.js";
 import type { VariableSource } from "../variable-source.js";
 
 /**
@@ -38,6 +39,7 @@ export interface StoredPlan {
   readonly forceReplace: readonly string[];
   readonly invoke?: string;
   readonly lifecycleRules?: readonly LifecycleRule[];
+  readonly rollouts?: readonly Rollout[];
   readonly unreadObjects?: number;
   readonly skippedRefresh?: boolean;
   readonly exact?: boolean;

@@ -4,11 +4,14 @@ import type { IgnoredPath, LifecycleRule } from "../lifecycle-rule.js";
 import type { Plan } from "../plan.js";
 import type { ArchiveEntry } from "./archive.js";
 import { parsed } from "./plan-notes.js";
+import { areRollouts, isWaveSize } from "./stored-rollouts.js";
 
-type StoredRules = Pick<Plan, "lifecycleRules">;
+type StoredRules = Pick<Plan, "lifecycleRules" | "rollouts">;
 
 const name = "landform-rules.json";
 const version = 1;
+/** Of an entry with `rollouts`. A release that knows no waves refuses it, rather than change all members at once. */
+const versionWithWaves = 2;
 
 /**
  * Follows the release's number in a plan whose apply depends on its rules. Every tool refuses a plan of another release,
@@ -17,22 +20,25 @@ const version = 1;
 export const rulesVersionSuffix = "+landform-rules";
 
 /** `prevent_destroy` has done its work once there is a plan. */
-export function applyNeedsRules({ lifecycleRules = [] }: StoredRules): boolean {
+export function applyNeedsRules({ lifecycleRules = [], rollouts }: StoredRules): boolean {
+  if (rollouts !== undefined) return true;
   return lifecycleRules.some(
     ({ ignoreChanges, createBeforeDestroy }) => ignoreChanges.length > 0 || createBeforeDestroy,
   );
 }
 
 /** No entry if the configuration has no rules. */
-export function ruleEntries({ lifecycleRules }: StoredRules): readonly ArchiveEntry[] {
-  if (lifecycleRules === undefined) return [];
-  const rules = lifecycleRules.map((rule) => ({
+export function ruleEntries({ lifecycleRules, rollouts }: StoredRules): readonly ArchiveEntry[] {
+  if (lifecycleRules === undefined && rollouts === undefined) return [];
+  const rules = (lifecycleRules ?? []).map((rule) => ({
     pattern: rule.pattern.text,
     ignore_changes: rule.ignoreChanges,
     prevent_destroy: rule.preventDestroy,
     create_before_destroy: rule.createBeforeDestroy,
+    rollout: rule.rollout && { size: rule.rollout.size, with: rule.rollout.with.map(({ text }) => text) },
   }));
-  return [{ name, content: Buffer.from(JSON.stringify({ version, rules })) }];
+  const entry = { version: rollouts === undefined ? version : versionWithWaves, rules, rollouts };
+  return [{ name, content: Buffer.from(JSON.stringify(entry)) }];
 }
 
 /** Undefined if the entry is unreadable, or missing although it `isNeeded`. */
@@ -40,9 +46,12 @@ export function readRules(entries: ReadonlyMap<string, Uint8Array>, isNeeded: bo
   const content = entries.get(name);
   if (content === undefined) return isNeeded ? undefined : {};
   const entry = parsed(content);
-  if (!isRecord(entry) || entry.version !== version || !Array.isArray(entry.rules)) return undefined;
+  if (!isRecord(entry) || !Array.isArray(entry.rules)) return undefined;
   const lifecycleRules = entry.rules.map(decodeRule);
-  return lifecycleRules.every((rule) => rule !== undefined) ? { lifecycleRules } : undefined;
+  if (!lifecycleRules.every((rule) => rule !== undefined)) return undefined;
+  const { rollouts } = entry;
+  if (entry.version === version && rollouts === undefined) return { lifecycleRules };
+  return entry.version === versionWithWaves && areRollouts(rollouts) ? { lifecycleRules, rollouts } : undefined;
 }
 
 function decodeRule(json: unknown): LifecycleRule | undefined {
@@ -56,7 +65,16 @@ function decodeRule(json: unknown): LifecycleRule | undefined {
   if (pattern === undefined || typeof preventDestroy !== "boolean" || typeof createBeforeDestroy !== "boolean")
     return undefined;
   if (ignoreChanges !== "all" && !(Array.isArray(ignoreChanges) && ignoreChanges.every(isPath))) return undefined;
-  return { pattern, ignoreChanges, preventDestroy, createBeforeDestroy };
+  const rule = { pattern, ignoreChanges, preventDestroy, createBeforeDestroy } as const;
+  if (json.rollout === undefined) return rule;
+  const rollout = decodeRollout(json.rollout);
+  return rollout && { ...rule, rollout };
+}
+
+function decodeRollout(json: unknown): LifecycleRule["rollout"] {
+  if (!isRecord(json) || !isWaveSize(json.size) || !Array.isArray(json.with)) return undefined;
+  const patterns = json.with.map((text) => (typeof text === "string" ? parsePattern(text) : undefined));
+  return patterns.every((pattern) => pattern !== undefined) ? { size: json.size, with: patterns } : undefined;
 }
 
 function isPath(json: unknown): json is IgnoredPath {

@@ -29,9 +29,14 @@ export function hideKeys(text: string, { root, otherStates }: KeyedProject): str
   });
 }
 
-export function hideKeysInEvent(event: EngineEvent, { root, otherStates }: KeyedProject): EngineEvent {
+export function hideKeysInEvent(event: EngineEvent, project: KeyedProject): EngineEvent {
+  const { root, otherStates } = project;
   const marks = otherStates?.marks;
   if (marks === undefined) return event;
+  if (event.kind === "waveStart") {
+    const shown = (text: string): string => hideKeys(text, project);
+    return { ...event, label: shown(event.label), members: event.members.map(shown) };
+  }
   const hide = <Step extends { readonly key: InstanceKey }>(step: Step, block: string): Step =>
     typeof step.key === "string" ? { ...step, key: marks.shownKey(step.key, block, root) } : step;
   const hideIn = <Address extends AbsResourceInstance | AbsActionInstance>(address: Address): Address => {

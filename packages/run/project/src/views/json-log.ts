@@ -8,6 +8,7 @@ import {
   invocationLine,
   type LogLine,
   messageLine,
+  waveLine,
 } from "@landform/json-output";
 
 /** The log that `-json` prints instead of text, with one JSON object on each line. */
@@ -25,6 +26,7 @@ export function createJsonLog(out: (text: string) => void, dialect: Dialect): Js
     message: (text) => line(messageLine(text)),
     diagnostic: (diagnostic, sources) => line(diagnosticLine(diagnostic, sources)),
     event: (event) => {
+      if (event.kind === "waveStart") return line(waveLine(event));
       if (hasNoLine(event) || isBlankOutput(event)) return;
       const entry = "invocation" in event ? invocationLine(event) : hookLine(event, dialect);
       if (entry !== undefined) line(entry);

@@ -3,12 +3,13 @@ import type { Value } from "@landform/cty";
 import { escapeLine, type TextStyle } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
-import { decisionText } from "@landform/json-output";
+import { decisionText, waveText } from "@landform/json-output";
 import type { Action } from "@landform/plan";
 import { invocationProgress } from "./invocation-progress.js";
 
 /** The line that reports an event, with its line break. Empty for events that are not shown. */
 export function progressText(event: EngineEvent, dialect: Dialect, style: TextStyle): string {
+  if (event.kind === "waveStart") return `${style.bold(escapeLine(waveText(event)))}\n`;
   if ("invocation" in event) return `${invocationProgress(event, style)}\n`;
   const line = progressLine(event, dialect);
   return line ? `${style.bold(line.subject)}${style.bold(printable(line.text, event, style.enabled))}\n` : "";

@@ -24,8 +24,13 @@ export function operationStatus(operation: Operation, now: () => number = Date.n
   const started = now();
   const running = new Map<string, { readonly text: string; readonly since: number }>();
   const counts = { events: 0, done: 0, failed: 0, localCommands: 0 };
+  let wave: string | undefined;
   return {
     onEvent(event) {
+      if (event.kind === "waveStart") {
+        wave = `wave ${formatCount(event.number)} of ${formatCount(event.count)} of ${escapeLine(event.label)}`;
+        return;
+      }
       if ("invocation" in event) return;
       counts.events++;
       if ("provisioner" in event && event.provisioner === "local-exec" && event.kind !== "provisionOutput")
@@ -50,6 +55,7 @@ export function operationStatus(operation: Operation, now: () => number = Date.n
           : formatCount(done);
       const facts = [
         operation.kind === "plan" ? `Planning: ${amount} refreshed` : `Applying: ${amount} done`,
+        ...(wave === undefined ? [] : [wave]),
         ...(failed > 0 ? [`${formatCount(failed)} failed`] : []),
         `${formatCount(running.size)} running`,
         formatSeconds(now() - started),
