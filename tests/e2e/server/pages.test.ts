@@ -489,7 +489,8 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       const second = await newRun();
       await open(second);
       expect(await admin.shown(".notice")).toContain(warning);
-      expect(await admin.shown(".notice a")).toBe(approved);
+      expect(await admin.shown(".notice a")).toBe("run by admin");
+      expect(await admin.page.locator(".notice a").getAttribute("href")).toContain(approved);
 
       // Earlier releases have recorded nothing.
       server.sql("DELETE FROM run_artifacts WHERE name IN ('inputs', 'sources')");
@@ -517,7 +518,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
         "old.txtRemoved",
       ]);
       expect(await admin.shown("h1")).toBe(`${message} Needs approval`);
-      expect(await admin.tab.texts("h1 a, #files a")).toEqual([approved, state, approved]);
+      expect(await admin.tab.texts("h1 a, #files a")).toEqual([approved, state, "run by admin"]);
       await admin.follow(`h1 a:text-is('${state}')`);
       expect(await admin.shown("form")).toContain("Changes in serial");
     });

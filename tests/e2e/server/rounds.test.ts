@@ -96,7 +96,7 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
     expect(await page(`/${workspace.name}/runs/${first}`)).toMatch(
       new RegExp(`Round applied.*${second}">Round 2.*All rounds.*3 added`, "s"),
     );
-    expect(await page(`/${workspace.name}/runs/${second}`)).toContain("<h1>Apply (round 2)");
+    expect(await page(`/${workspace.name}/runs/${second}`)).toContain("<h1>Apply by admin (round 2)");
   });
 
   it("waits for a person in every round that lacks a file because of its size", async () => {

@@ -7,11 +7,14 @@ import type { Run } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import { listWebhooks, type Webhook } from "../store/webhooks.js";
 import type { Workspace } from "../store/workspaces.js";
-import { chatMessage } from "./chat-message.js";
+import { chatMessage, type Notice } from "./chat-message.js";
 import { countsOf } from "./counts.js";
 import { mailMessage, noMailServer } from "./mail-message.js";
 import { roundNumber } from "./rounds.js";
 import { isHeldBack } from "./status.js";
+import { knowledgeOfRecipients } from "./words/knowledge.js";
+import { inWords, plainText } from "./words/phrase.js";
+import { titleOf } from "./words/title.js";
 
 interface Subject {
   readonly transaction: Transaction;
@@ -57,7 +60,7 @@ function statusMessage(run: Run): string {
 
 /** Queue a delivery for each webhook that asks for `trigger`. The payload's members are those that HCP Terraform sends. */
 export async function notify(
-  { transaction, workspace, run }: Subject,
+  subject: Subject,
   trigger: Trigger,
   details: {
     readonly message: string;
@@ -65,6 +68,7 @@ export async function notify(
     readonly [member: string]: unknown;
   },
 ): Promise<void> {
+  const { transaction, workspace, run } = subject;
   const webhooks = await listWebhooks(transaction, { organization: workspace.organization, workspaceId: workspace.id });
   for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
     const payload = {
@@ -82,11 +86,17 @@ export async function notify(
         { trigger, run_status: run.status, run_updated_at: new Date(), summary: countsOf(run), ...details },
       ],
     };
-    const heading = `${workspace.organization}/${workspace.name}: ${details.message}`;
-    const notice = { heading, text: run.message, url: payload.run_url };
+    const notice = await noticeOf(subject, details.message, payload.run_url);
     const message = format === "email" ? mailMessage(notice, details.addresses) : chatMessage(format, notice);
     await transaction.enqueue("webhook", {}, id, JSON.stringify(message ?? payload));
   }
+}
+
+/** For people, so without the IDs that a program's payload has. */
+async function noticeOf({ transaction, workspace, run }: Subject, message: string, url: string): Promise<Notice> {
+  const knowledge = await knowledgeOfRecipients(transaction, workspace, [message, run.message]);
+  const heading = `${workspace.organization}/${workspace.name}: ${plainText(inWords(message, knowledge))}`;
+  return { heading, text: plainText(titleOf(run, knowledge)), url };
 }
 
 /** Queue the deliveries for an event that belongs to no run. */

@@ -4,7 +4,9 @@ import { anyOf } from "../database/expressions.js";
 
 const tables = ["workspaces", "projects", "teams", "variableSets", "workerPools"] as const;
 
-/** A run's `name` is its message, or else its ID. */
+const messageOrAuthor = sql<string>`coalesce(nullif(message, ''), 'by ' || created_by)`.as("name");
+
+/** The `name` of a run or a group is its message, or else says who has started it. */
 export interface NamedObject {
   readonly id: string;
   readonly name: string;
@@ -12,7 +14,7 @@ export interface NamedObject {
   readonly workspace?: string;
 }
 
-/** Those of the IDs that belong to a workspace, project, team, variable set, pool or run of the organization. */
+/** Those of the IDs that belong to a workspace, project, team, variable set, pool, run or group of the organization. */
 export async function findNames(
   store: Store,
   organization: string,
@@ -21,12 +23,18 @@ export async function findNames(
   const runs = store.query
     .selectFrom("runs")
     .innerJoin("workspaces", "workspaces.id", "workspaceId")
-    .select(["runs.id", sql<string>`coalesce(nullif(message, ''), runs.id)`.as("name"), "workspaces.name as workspace"])
+    .select(["runs.id", messageOrAuthor, "workspaces.name as workspace"])
     .where("organization", "=", organization)
     .where("runs.id", "=", anyOf(ids));
+  const groups = store.query
+    .selectFrom("runGroups")
+    .select(["id", messageOrAuthor])
+    .where("organization", "=", organization)
+    .where("id", "=", anyOf(ids));
   return [
     ...(await selectNamed(store, organization).where("id", "=", anyOf(ids)).execute()),
     ...(await runs.execute()),
+    ...(await groups.execute()),
   ];
 }
 

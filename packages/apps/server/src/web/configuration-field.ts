@@ -1,7 +1,6 @@
 import { html } from "hono/html";
 import type { Store } from "../database/database.js";
 import { standingInputs } from "../runs/approved/standing-inputs.js";
-import { runPath } from "../runs/notify.js";
 import { firstRunOfConfiguration } from "../store/configuration-runs.js";
 import { type Configuration, currentConfiguration } from "../store/configurations.js";
 import { findLink } from "../store/repository-links.js";
@@ -10,6 +9,7 @@ import type { Workspace } from "../store/workspaces.js";
 import { hidden } from "./api-forms.js";
 import { statusBadge } from "./describe.js";
 import { type Html, notice, time } from "./layout.js";
+import { idLinker } from "./link-ids.js";
 import type { RunPageRequest } from "./workspace-frame.js";
 
 /** Says which files a new run gets. If the newest upload has not been applied, the visitor chooses. */
@@ -32,15 +32,13 @@ export async function configurationField(store: Store, workspace: Workspace): Pr
 }
 
 /** Says whose upload a run uses. */
-export async function uploadLine(
-  { database, workspace, run }: RunPageRequest,
-  configuration: Configuration,
-): Promise<Html | false> {
+export async function uploadLine(request: RunPageRequest, configuration: Configuration): Promise<Html | false> {
+  const { database, run } = request;
   const { id, ingress } = configuration;
   if (ingress !== null) return false;
   const firstId = (await firstRunOfConfiguration(database, id)) ?? run.id;
-  const firstRun = firstId !== run.id && html` First used by <a href="${runPath(workspace, firstId)}">${firstId}</a>.`;
-  return notice("neutral", html`Configuration <code>${id}</code>. ${originOf(configuration)}${firstRun}`);
+  const firstRun = firstId !== run.id && html` First used in ${(await idLinker(request, [firstId]))(firstId)}.`;
+  return notice("neutral", html`${originOf(configuration)}${firstRun}`);
 }
 
 async function describeUpload(store: Store, upload: Configuration): Promise<Html> {

@@ -1,11 +1,11 @@
 import { html } from "hono/html";
 import type { PlanSummary } from "landform";
 import type { Ingress, RunStatus, Tags } from "../database/schema.js";
-import { messageWithoutRound } from "../runs/rounds.js";
 import { isHeldBack } from "../runs/status.js";
 import type { Wait } from "../runs/waits.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
+import { holdTone } from "./hold-reason.js";
 import { badge, type Html, type Link, type Tone } from "./layout.js";
 
 export const statuses: Readonly<Record<RunStatus, readonly [Tone, string]>> = {
@@ -25,28 +25,14 @@ export const statuses: Readonly<Record<RunStatus, readonly [Tone, string]>> = {
 };
 
 export function statusBadge(run: Run): Html {
-  const { kind, status, hasChanges, holdReason, cancellation, endedAt } = run;
+  const { kind, status, hasChanges, cancellation, endedAt } = run;
   if (isHeldBack(run)) return badge("neutral", "Held back");
   if (kind === "drift" && status === "planned_and_finished" && hasChanges) return badge("attention", "Has changes");
   if (status === "planned_and_finished" && !hasChanges) return badge("good", "No changes");
-  if (status === "planned" && holdReason !== null) return badge("bad", "Needs a person");
+  if (status === "planned" && holdTone(run) === "bad") return badge("bad", statuses.planned[1]);
   if (endedAt === null && cancellation !== null) return badge("busy", "Canceling");
   if (status === "applied" && run.options.round?.remainder) return badge("neutral", "Round applied");
   return badge(...statuses[status]);
-}
-
-export function runTitle(run: Run): string {
-  const { message, kind, options } = run;
-  const what = { normal: "", destroy: "destroy ", "refresh-only": "refresh " }[options.mode];
-  const title = {
-    apply: what || "apply",
-    saved: `saved ${what}plan`,
-    speculative: `${what}plan`,
-    drift: "drift check",
-  }[kind];
-  const label = title.trim().replace(/^./, (first) => first.toUpperCase());
-  if (messageWithoutRound(run) === "") return `${label} ${message}`.trimEnd();
-  return options.mode === "destroy" ? `${label}: ${message}` : message;
 }
 
 export function changeCounts({ summary, hasChanges }: Run, length?: "short"): Html | string {
@@ -81,7 +67,7 @@ export function authorOf({ createdBy }: Pick<Run, "createdBy">, ingress: Ingress
   return ingress.mergedPull?.author ?? ingress.author;
 }
 
-export function workspacePath({ organization, name }: Workspace): string {
+export function workspacePath({ organization, name }: Pick<Workspace, "organization" | "name">): string {
   return `/app/${organization}/${name}`;
 }
 

@@ -11,10 +11,11 @@ import { findRuns } from "../store/runs.js";
 import { runningWorkers } from "../store/workers.js";
 import { findWorkspaces, selectWorkspaces, type Workspace } from "../store/workspaces.js";
 import { apiForm, textField } from "./api-forms.js";
-import { runTitle, statusBadge, workspacePath } from "./describe.js";
+import { statusBadge, workspacePath } from "./describe.js";
 import { ago, badge, type Html, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading } from "./organization-frame.js";
 import { describeScope, scopeFields } from "./scope-fields.js";
+import { loadWording, triggerMessagesOf } from "./wording.js";
 
 type PoolPageRequest = AuthenticatedRequest & { readonly pool: Pool };
 
@@ -67,14 +68,17 @@ async function workerTable({ database, pool, token }: PoolPageRequest): Promise<
 
 const mostRows = 100;
 
-async function queueTable({ database, pool }: PoolPageRequest, visible: readonly Workspace[]): Promise<Html> {
+async function queueTable(request: PoolPageRequest, visible: readonly Workspace[]): Promise<Html> {
+  const { database, pool } = request;
   const ids = (await queuedJobs(database, [pool.id])).map(({ runId }) => runId);
   const runs = new Map((await findRuns(database, ids)).map((run) => [run.id, run]));
   const waiting = ids.flatMap((id) => runs.get(id) ?? []).filter(({ endedAt }) => endedAt === null);
-  const rows = waiting.slice(0, mostRows).map((run) => {
+  const listed = waiting.slice(0, mostRows);
+  const wording = await loadWording(request, pool.organization, triggerMessagesOf(listed));
+  const rows = listed.map((run) => {
     const workspace = visible.find(({ id }) => id === run.workspaceId);
     if (workspace === undefined) return ["A run of another workspace", "", "", ago(run.createdAt)];
-    const title = html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`;
+    const title = html`<a class="name" href="${runPath(workspace, run.id)}">${wording.title(run)}</a>`;
     return [title, workspace.name, statusBadge(run), ago(run.createdAt)];
   });
   return table(["Run", "Workspace", "Status", "Created"], rows, "No run is waiting for a worker.");

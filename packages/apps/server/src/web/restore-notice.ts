@@ -19,7 +19,7 @@ export async function restoreHoldNotice(request: OrganizationPageRequest): Promi
   if (!isHeld) return false;
   const which = (await mayLackWorkspaces(database)) ? "held or new" : "held";
   const text = html`<b>The database may have lost writes in a failover or a restore.</b>
-    The next apply of each ${which} workspace needs a person.`;
+    The next apply of each ${which} workspace needs approval.`;
   const endpoint = `POST /organizations/${organization}/actions/end-restore` as const;
   return notice("attention", text, may(token, "own", { organization }) && apiForm(request, endpoint, form));
 }

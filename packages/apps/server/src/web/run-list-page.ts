@@ -13,11 +13,13 @@ import { listVisibleRuns, type RunListFilter } from "../store/run-list.js";
 import type { Run } from "../store/runs.js";
 import { findWorkspaces, type Workspace } from "../store/workspaces.js";
 import { type Choice, select } from "./api-forms.js";
-import { authorOf, changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { authorOf, changeCounts, statusBadge, workspacePath } from "./describe.js";
 import { groupTags } from "./group/group-links.js";
-import { groupBadge, totalCounts } from "./group/group-page.js";
+import { groupBadge, groupTitle, totalCounts } from "./group/group-page.js";
+import { holdSummary } from "./hold-reason.js";
 import { ago, type Html, olderLink, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
+import { loadWording, triggerMessagesOf, type Wording } from "./wording.js";
 
 /** By the value in the query: the text of the choice, and what it admits. */
 type Choices<Value> = ReadonlyMap<string, readonly [text: string, values: readonly Value[]]>;
@@ -70,6 +72,7 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
     items.map(({ configurationId }) => configurationId),
   );
   const tags = await groupTags(request, organization, items);
+  const wording = await loadWording(request, organization, [...triggerMessagesOf(items), ...items.map(holdSummary)]);
   const rows: (readonly unknown[])[] = [];
   for (const run of items) {
     const workspace = workspaces.find(({ id }) => id === run.workspaceId);
@@ -79,7 +82,9 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
       run.groupId === null || !filter.collapsesGroups ? undefined : await describeGroup(database, run.groupId, token);
     const affected = view?.members.filter(({ state }) => state !== "unchanged") ?? [];
     rows.push(
-      view && affected.length > 1 ? groupRow(view, affected, author) : runRow(run, workspace, author, tags.get(run.id)),
+      view && affected.length > 1
+        ? groupRow(view, affected, author, wording)
+        : runRow(run, workspace, author, tags.get(run.id), wording),
     );
   }
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
@@ -119,9 +124,16 @@ function filterForm({ organization }: OrganizationPageRequest, query: ListQuery,
   </form>`;
 }
 
-function runRow(run: Run, workspace: Workspace, author: string, groupTag: Html | undefined): readonly unknown[] {
+function runRow(
+  run: Run,
+  workspace: Workspace,
+  author: string,
+  groupTag: Html | undefined,
+  wording: Wording,
+): readonly unknown[] {
+  const reason = holdSummary(run);
   return [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${groupTag}`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${wording.title(run)}</a> ${groupTag}${reason && html`<div class="help reason">${wording.reason(reason)}</div>`}`,
     html`<a href="${workspacePath(workspace)}">${workspace.name}</a>`,
     statusBadge(run),
     changeCounts(run),
@@ -132,7 +144,12 @@ function runRow(run: Run, workspace: Workspace, author: string, groupTag: Html |
 
 const mostNames = 3;
 
-function groupRow(view: GroupView, affected: readonly MemberView[], author: string): readonly unknown[] {
+function groupRow(
+  view: GroupView,
+  affected: readonly MemberView[],
+  author: string,
+  wording: Wording,
+): readonly unknown[] {
   const { group, members } = view;
   const links = affected
     .slice(0, mostNames)
@@ -141,7 +158,7 @@ function groupRow(view: GroupView, affected: readonly MemberView[], author: stri
     );
   const kind = group.kind === "plan" ? "Group of plans" : "Group";
   return [
-    html`<a class="name" href="${groupPath(group)}">${group.message || "Group of runs"}</a> <span class="tag">${kind}</span>`,
+    html`<a class="name" href="${groupPath(group)}">${wording.message(groupTitle(view))}</a> <span class="tag">${kind}</span>`,
     html`${links}${affected.length > mostNames && ` and ${affected.length - mostNames} more`}`,
     groupBadge(view),
     totalCounts(members),

@@ -24,17 +24,18 @@ import type { Run } from "../store/runs.js";
 import { apiForm, fixedLink, hidden } from "./api-forms.js";
 import { progressSection } from "./apply-progress.js";
 import { uploadLine } from "./configuration-field.js";
-import { changeCounts, runTitle, statusBadge, statuses, trailTo, waitText } from "./describe.js";
+import { authorOf, changeCounts, statusBadge, statuses, trailTo, waitText } from "./describe.js";
 import { groupNotice } from "./group/group-links.js";
+import { holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
 import { type Html, notice, sendPage, table, time } from "./layout.js";
-import { idLinker, type LinkIds } from "./link-ids.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
 import { roundList } from "./round-list.js";
 import { runFacts } from "./run-facts.js";
 import { changedFilesPage } from "./run-inputs/changed-files-page.js";
 import { inputsOfPage } from "./run-inputs/inputs-section.js";
+import { loadWording, type Wording } from "./wording.js";
 import { fixDriftButton, type RunPageRequest } from "./workspace-frame.js";
 
 const base = "/app/:organization/:workspace/runs/:run";
@@ -90,18 +91,18 @@ async function showRun(request: RunPageRequest): Promise<Response> {
   const caution = isToApply && goingBack === undefined ? await cautionOf(request) : undefined;
   const warning = isToApply ? (goingBack ?? caution) : undefined;
   const comments = events.map(({ comment }) => comment);
-  const linkIds = await idLinker(request, [run.message, holdReason ?? "", warning ?? "", ...comments]);
+  const wording = await loadWording(request, workspace.organization, [run.message, holdReason, warning, ...comments]);
   const inputs = await inputsOfPage(request);
-  const history = events.map((event) => eventRow(event, linkIds));
+  const history = events.map((event) => eventRow(event, wording));
   const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
-      <div><h1>${linkIds(runTitle(run))} ${statusBadge(run)}</h1>
-        <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
+      <div><h1>${wording.linkedTitle(run)} ${statusBadge(run)}</h1>
+        <p class="muted">${authorOf(run, configuration?.ingress)} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
     ${await commitLine(request)}${configuration && (await uploadLine(request, configuration))}${await groupNotice(request)}${await roundList(database, workspace, run)}
-    ${isConfirmable(run) && holdReason !== null && html`<pre class="notice bad" role="alert">${linkIds(holdReason)}</pre>`}
-    ${warning !== undefined && notice("attention", linkIds(warning))}
-    ${isHeldBack(run) && notice("neutral", linkIds(holdReason ?? ""))}${inputs.warning}
+    ${isConfirmable(run) && holdReason !== null && html`<div class="notice ${holdTone(run)}" role="alert"><span class="value">${wording.reason(holdReason)}</span></div>`}
+    ${warning !== undefined && notice("attention", wording.reason(warning))}
+    ${isHeldBack(run) && notice("neutral", wording.reason(holdReason ?? ""))}${inputs.warning}
     ${await waitingNotice(request)} ${await variablesNotice(request)} ${await decisionForm(request)}
     ${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
     ${losses.map(({ summary, detail }) => html`<pre class="notice attention">${summary}\n\n${detail}</pre>`)}
@@ -112,7 +113,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${log("plan", "Plan log", !showsPlan)}
     ${inputs.section}
     <h2>History</h2>${table(["When", "What", "Who", ""], history, "")}`;
-  return sendPage(request, { title: `${runTitle(run)} · ${workspace.name}`, trail: trailTo(workspace), body });
+  return sendPage(request, { title: `${wording.title(run)} · ${workspace.name}`, trail: trailTo(workspace), body });
 }
 
 function optionsOf({ options: { mode, targets, replace, refresh } }: Run): string {
@@ -195,6 +196,10 @@ const eventTexts: ReadonlyMap<string, string> = new Map([
   ["force_cancel_requested", "Canceled by force"],
 ]);
 
-function eventRow({ action, actor, comment, createdAt }: RunEvent, linkIds: LinkIds): readonly unknown[] {
-  return [time(createdAt), eventTexts.get(action), actor, html`<span class="value">${linkIds(comment)}</span>`];
+/** The server writes this comment in the name of the person who has put another run first. */
+const putFirstPattern = /^run-\w+ was put first\.$/;
+
+function eventRow({ action, actor, comment, createdAt }: RunEvent, wording: Wording): readonly unknown[] {
+  const text = actor === null || putFirstPattern.test(comment) ? wording.reason(comment) : wording.typed(comment);
+  return [time(createdAt), eventTexts.get(action), actor, html`<span class="value">${text}</span>`];
 }

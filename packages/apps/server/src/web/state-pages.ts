@@ -10,6 +10,7 @@ import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import { dependenciesOf } from "../store/dependencies.js";
 import type { Page } from "../store/pages.js";
+import { findRuns } from "../store/runs.js";
 import { secretsAt } from "../store/secret-spans.js";
 import { outputsOfState } from "../store/state-file.js";
 import {
@@ -26,6 +27,7 @@ import { workspacePath } from "./describe.js";
 import { ago, badge, type Html, pager, table } from "./layout.js";
 import { noContents, readContents, type StateContents } from "./state/read-state.js";
 import { type EntryChange, type ShownValue, StateViewer, type ValueChange } from "./state/show-values.js";
+import { loadWording, triggerMessagesOf } from "./wording.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
 type VersionPageRequest = WorkspacePageRequest & { readonly version: StateVersion };
@@ -45,7 +47,8 @@ export const statePages: readonly Route[] = [
   ),
   route(`GET ${base}/states`, "read-state-history", inWorkspace, async (request) => {
     const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
-    const rows = page.items.map((version) => versionRow(request, version));
+    const titles = await unattendedRunTitles(request, page.items);
+    const rows = page.items.map((version) => versionRow(request, version, titles));
     const list = table(["Version", "Stored", "By", "Objects", ""], rows, "The workspace has no state yet.");
     return sendTab(request, "States", html`${list}${pager(request, page)}`);
   }),
@@ -200,7 +203,22 @@ function oldStateNote({ showsAttributes }: StateViewer): Html | false {
   return !showsAttributes && html`<p class="help">${text}</p>`;
 }
 
-function versionRow(request: WorkspacePageRequest, version: StateVersion): readonly unknown[] {
+/** The titles of the runs that no person has started, by their IDs. They name a commit or an upstream workspace. */
+async function unattendedRunTitles(
+  request: WorkspacePageRequest,
+  versions: readonly StateVersion[],
+): Promise<ReadonlyMap<string, string>> {
+  const ids = versions.flatMap(({ runId }) => runId ?? []);
+  const runs = (await findRuns(request.database, ids)).filter(({ creatorTokenId }) => creatorTokenId === null);
+  const wording = await loadWording(request, request.workspace.organization, triggerMessagesOf(runs));
+  return new Map(runs.map((run) => [run.id, wording.title(run)]));
+}
+
+function versionRow(
+  request: WorkspacePageRequest,
+  version: StateVersion,
+  runTitles: ReadonlyMap<string, string>,
+): readonly unknown[] {
   const { workspace, token } = request;
   const { id, serial, runId, restoredFrom, createdBy, createdAt, resourceCount } = version;
   const path = `${workspacePath(workspace)}/states/${id}`;
@@ -214,7 +232,9 @@ function versionRow(request: WorkspacePageRequest, version: StateVersion): reado
   return [
     html`<b>Serial ${serial}</b> ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`,
     ago(createdAt),
-    runId === null ? createdBy : html`<a href="${runPath(workspace, runId)}">Run by ${createdBy}</a>`,
+    runId === null
+      ? createdBy
+      : html`<a href="${runPath(workspace, runId)}">${runTitles.get(runId) ?? `Run by ${createdBy}`}</a>`,
     resourceCount,
     html`<div class="row end">${restore}<a href="${path}/changes">Changes</a><a href="${path}">Download</a></div>`,
   ];

@@ -67,7 +67,7 @@ th { background: var(--panel); color: var(--muted); font-size: 12px; font-weight
 td { border-top: 1px solid var(--line); }
 td .row.end { flex-wrap: nowrap; }
 .workspaces, .pairs, .even { table-layout: fixed; overflow-wrap: anywhere; }
-.workspaces th:nth-child(1) { width: 29%; } .workspaces th:nth-child(2) { width: 19%; } .workspaces th:nth-child(4) { width: 13%; }
+.workspaces th:nth-child(1) { width: 24%; } .workspaces th:nth-child(2) { width: 17%; } .workspaces th:nth-child(4) { width: 13%; }
 .workspaces th:last-child, .workspaces td:last-child { width: 84px; text-align: right; font-variant-numeric: tabular-nums; }
 .workspaces .name { margin-right: 6px; color: var(--text); }
 .audit, .runs, .objects { overflow-wrap: anywhere; }
@@ -109,7 +109,10 @@ progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; b
 summary .counts { margin-left: 12px; font-weight: 400; }
 .pairs th:first-child { width: 30%; }
 .run { display: flex; gap: 8px; justify-content: space-between; }
-.run span, .aside { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.aside { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.reason { display: block; margin-top: 2px; }
+.run span, td .reason { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 3; }
+:is(.reason, .notice, .value) time { color: inherit; }
 .value { white-space: pre-wrap; overflow-wrap: anywhere; }
 .empty { margin: 0; padding: 28px; border: 1px dashed var(--line); border-radius: 8px; color: var(--muted); text-align: center; }
 .empty .secret { display: block; width: fit-content; margin: 14px auto 0; color: var(--text); text-align: left; white-space: pre-wrap; }
@@ -196,9 +199,11 @@ ins { color: var(--green); } ins::before { content: "+ "; }
   td, .objects td { padding: 0; border: 0; }
   td:first-child { width: 100%; }
   td:last-child:has(.end) { margin-left: auto; }
-  td:empty, .workspaces td:nth-child(n + 4), .run span, .reason, summary .aside, summary .muted { display: none; }
+  td:empty, .workspaces td:nth-child(n + 4), summary .aside, summary .muted { display: none; }
   table, tbody { display: block; }
-  .workspaces td:nth-child(3) { margin-left: auto; }
+  .workspaces td:nth-child(3) { flex: 1 1 50%; min-width: 0; }
+  .workspaces td:nth-child(3):has(.reason) { flex-basis: 100%; }
+  td .reason { -webkit-line-clamp: 4; }
   .tabs { column-gap: 16px; }
   .tiles { grid-template-columns: 1fr 1fr; gap: 8px; }
   .filters input:first-child { flex-grow: 1; }

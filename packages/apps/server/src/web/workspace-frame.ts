@@ -11,9 +11,11 @@ import { unstartedMembers } from "../store/run-groups.js";
 import { findRun, type Run } from "../store/runs.js";
 import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
 import { configurationField } from "./configuration-field.js";
-import { objectCount, runTitle, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
+import { objectCount, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
+import { holdSummary, holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
 import { ago, type Html, navigation, notice, sendPage } from "./layout.js";
+import { loadWording, triggerMessagesOf } from "./wording.js";
 import { workspaceFacts } from "./workspace-facts.js";
 
 export type WorkspacePageRequest = AuthenticatedRequest & InWorkspace;
@@ -120,16 +122,22 @@ async function lockNotice(request: WorkspacePageRequest): Promise<Html | false> 
   const { id, lockHolder, lockRunId, lockReason } = workspace;
   if (lockHolder === null) return false;
   const run = await findRun(database, lockRunId);
-  if (run !== undefined) {
-    const text = html`${statusBadge(run)} <a href="${runPath(workspace, run.id)}">${runTitle(run)}</a> holds the lock. Later applies wait for it.`;
-    return notice(run.status === "planned" ? "attention" : "busy", text);
-  }
+  if (run !== undefined) return currentRunNotice(request, run);
   const question = "Unlock only if the holder has stopped. Otherwise two runs can change the same objects.";
   const isOwn = may(token, "lock", request) && (await holdsLock(database, workspace, token));
   const [action, button] = isOwn ? ["unlock", "Unlock"] : ["force-unlock", "Force unlock"];
   const unlock = apiForm(request, `POST /workspaces/${id}/actions/${action}`, { button, question });
   const text = html`Locked by <b>${lockHolder}</b>${lockReason && `: ${lockReason}`}`;
   return notice("neutral", text, (isOwn || may(token, "admin", request)) && unlock);
+}
+
+async function currentRunNotice(request: WorkspacePageRequest, run: Run): Promise<Html> {
+  const { workspace, token } = request;
+  const reason = may(token, "read", request) ? holdSummary(run) : undefined;
+  const wording = await loadWording(request, workspace.organization, [...triggerMessagesOf([run]), reason]);
+  const text = html`${statusBadge(run)} <a href="${runPath(workspace, run.id)}">${wording.title(run)}</a> holds the lock. Later applies wait for it.
+    ${reason && html`<span class="reason">${wording.reason(reason)}</span>`}`;
+  return notice(run.status === "planned" ? holdTone(run) : "busy", text);
 }
 
 function halfAppliedNotice(request: WorkspacePageRequest): Html | false {
@@ -157,7 +165,7 @@ async function behindNotice(request: WorkspacePageRequest): Promise<Html | false
 
 function restoreNotice({ workspace }: WorkspacePageRequest): Html | false {
   const advice =
-    workspace.executionMode === "local" ? "Check the plan before you apply." : "Its next apply needs a person.";
+    workspace.executionMode === "local" ? "Check the plan before you apply." : "Its next apply needs approval.";
   const text = html`<b>The database may have lost writes in a failover or a restore,</b> so this state may lack objects. ${advice}`;
   return workspace.isRestored && notice("attention", text);
 }

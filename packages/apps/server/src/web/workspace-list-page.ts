@@ -18,10 +18,12 @@ import {
 } from "../store/workspace-list.js";
 import { staysBehind, type Workspace } from "../store/workspaces.js";
 import { apiForm, type Choice, linkField, select, textField } from "./api-forms.js";
-import { runTitle, tagLinks, workspacePath } from "./describe.js";
+import { tagLinks, workspacePath } from "./describe.js";
+import { holdSummary } from "./hold-reason.js";
 import { ago, type Html, pager, type Tone, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabPath } from "./organization-frame.js";
 import { restoreHoldNotice } from "./restore-notice.js";
+import { loadWording, triggerMessagesOf, type Wording } from "./wording.js";
 import { statusBadges, withCurrentRuns } from "./workspace-status.js";
 
 const statusTexts: Readonly<Record<WorkspaceStatus, string>> = {
@@ -82,11 +84,20 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
       token,
     ),
   ]);
+  const holdOf = (workspace: Workspace, run: Run | undefined): string | undefined => {
+    const summary = holdSummary(run);
+    return summary && may(token, "read", { workspace }) ? summary : undefined;
+  };
+  const wording = await loadWording(request, organization, [
+    ...triggerMessagesOf(listed.flatMap(([, run]) => run ?? [])),
+    ...listed.map(([workspace, run]) => holdOf(workspace, run)),
+  ]);
   const firstSteps = html`There is no workspace yet. <code>init</code> creates the one that a <code>cloud</code> block names.`;
   const section = (heading: string | false, entries: typeof listed): Html => {
-    const rows = entries.map(([workspace, run]) =>
-      rowOf(workspace, run, isHalfApplied(workspace), reasons.get(workspace.id), projects),
-    );
+    const rows = entries.map(([workspace, run]) => {
+      const current = currentRunCell(run, holdOf(workspace, run), reasons.get(workspace.id), wording);
+      return rowOf(workspace, run, isHalfApplied(workspace), current, projects);
+    });
     const whenEmpty = record.workspaceCount === 0 ? firstSteps : "No workspace matches.";
     return html`${heading && html`<h2>${heading}</h2>`}${table(["Workspace", "Status", "Current run", "Project", "Objects"], rows, whenEmpty, "workspaces")}`;
   };
@@ -146,20 +157,31 @@ function rowOf(
   workspace: Workspace,
   run: Run | undefined,
   isHalfApplied: boolean,
-  behindReason: string | undefined,
+  current: Html,
   projects: readonly Project[],
 ): readonly unknown[] {
   const project = projects.find(({ id }) => id === workspace.projectId);
-  const current = run
-    ? html`<div class="run"><span title="${runTitle(run)}">${runTitle(run)}</span> ${ago(run.createdAt)}</div>`
-    : html`<span class="muted">No run yet</span>`;
   return [
     html`<a class="name" href="${workspacePath(workspace)}">${workspace.name}</a> ${tagLinks(workspace, project?.tags)}`,
     statusBadges(workspace, run, isHalfApplied),
-    html`${current}${behindReason && html`<div class="help reason">${behindReason}</div>`}`,
+    current,
     project && html`<a class="muted" href="?project=${project.id}">${project.name}</a>`,
     workspace.resourceCount,
   ];
+}
+
+function currentRunCell(
+  run: Run | undefined,
+  holdReason: string | undefined,
+  behindReason: string | undefined,
+  wording: Wording,
+): Html {
+  const title = run && wording.title(run);
+  const current = run
+    ? html`<div class="run"><span title="${title}">${title}</span> ${ago(run.createdAt)}</div>`
+    : html`<span class="muted">No run yet</span>`;
+  const reasons = [holdReason && wording.reason(holdReason), behindReason];
+  return html`${current}${reasons.map((reason) => reason && html`<div class="help reason">${reason}</div>`)}`;
 }
 
 function creationForm(request: OrganizationPageRequest, readable: readonly Project[], query: ListQuery): Html | false {

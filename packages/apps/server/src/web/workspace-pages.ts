@@ -5,9 +5,10 @@ import { type Route, route } from "../http/route.js";
 import { runPath } from "../runs/notify.js";
 import { findConfigurations } from "../store/configurations.js";
 import { listRuns } from "../store/runs.js";
-import { authorOf, changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { authorOf, changeCounts, statusBadge, workspacePath } from "./describe.js";
 import { groupTags } from "./group/group-links.js";
 import { ago, pager, table } from "./layout.js";
+import { loadWording, triggerMessagesOf } from "./wording.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
 const base = "/app/:organization/:workspace";
@@ -35,8 +36,9 @@ async function showRuns(request: WorkspacePageRequest): Promise<Response> {
     database,
     page.items.map(({ configurationId }) => configurationId),
   );
+  const wording = await loadWording(request, workspace.organization, triggerMessagesOf(page.items));
   const rows = page.items.map((run) => [
-    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a> ${groups.get(run.id)}`,
+    html`<a class="name" href="${runPath(workspace, run.id)}">${wording.title(run)}</a> ${groups.get(run.id)}`,
     statusBadge(run),
     changeCounts(run),
     authorOf(run, configurations.find(({ id }) => id === run.configurationId)?.ingress),

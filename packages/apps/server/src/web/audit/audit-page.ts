@@ -6,11 +6,13 @@ import { pageRequest, validated } from "../../http/input.js";
 import { type Route, route } from "../../http/route.js";
 import { isId } from "../../ids.js";
 import { groupPath, runPath } from "../../runs/notify.js";
+import { isTriggerMessage } from "../../runs/words/title.js";
 import { type AuditEvent, type AuditFilter, listAuditEvents } from "../../store/audit-events.js";
 import { findNames, idsNamed, type NamedObject } from "../../store/object-names.js";
 import { type Choice, select } from "../api-forms.js";
 import { badge, type Html, olderLink, table, time } from "../layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "../organization-frame.js";
+import { loadWording } from "../wording.js";
 import { describeEvent, idsIn, type Name } from "./describe-event.js";
 import { requestPattern, topics } from "./sentences.js";
 
@@ -39,9 +41,8 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
   const query = validated(auditQuery, http.req.query());
   const filter = await filterOf(request, query);
   const { items, hasMore } = await listAuditEvents(database, organization, pageRequest(request, 50), filter);
-  const objects = await findNames(
-    database,
-    organization,
+  const objects = await namedObjects(
+    request,
     items.flatMap((event) => [event.actor, ...idsIn(event), ...changedIds(event)]),
   );
   const names = new Map(objects.map(({ id, name }) => [id, name]));
@@ -59,6 +60,14 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
     ${table(["When", "What", "Outcome"], rows, whenEmpty, "audit")}${hasMore && olderLink(request, items.at(-1)?.id)}`;
   return sendOrganizationTab(request, "Audit log", body);
 });
+
+/** A trigger's message has an ID, and is shown in words. */
+async function namedObjects(request: OrganizationPageRequest, ids: readonly string[]): Promise<readonly NamedObject[]> {
+  const { database, organization } = request;
+  const objects = await findNames(database, organization, ids);
+  const wording = await loadWording(request, organization, objects.map(({ name }) => name).filter(isTriggerMessage));
+  return objects.map((object) => ({ ...object, name: wording.message(object.name) }));
+}
 
 /** An entry may have only an object's ID, or an earlier name, so a search for a present name finds that ID too. */
 async function filterOf({ database, organization }: OrganizationPageRequest, query: AuditQuery): Promise<AuditFilter> {
@@ -93,8 +102,7 @@ function filterForm({ organization }: OrganizationPageRequest, query: AuditQuery
 }
 
 function shownName({ name, id }: Name, organization: string, objects: readonly NamedObject[]): Html {
-  if (name.startsWith("grp-") && isId(name))
-    return html`<a class="name" href="${groupPath({ organization, id: name })}">${name}</a>`;
+  if (id?.startsWith("grp-")) return html`<a class="name" href="${groupPath({ organization, id })}">${name}</a>`;
   const { workspace } = objects.find((object) => object.id === id) ?? {};
   if (id === undefined || workspace === undefined) return html`<b>${name}</b>`;
   return html`<a class="name" href="${runPath({ organization, name: workspace }, id)}">${name}</a>`;

@@ -1,3 +1,5 @@
+import { showTimes } from "./show-time.js";
+
 const pollingIntervalMs = 2000;
 
 /**
@@ -13,6 +15,7 @@ export async function keepCurrent(): Promise<void> {
       if (response.status === 401 || response.status === 404) return location.reload();
       if (!response.ok) continue;
       const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      showTimes(page);
       for (const shown of document.querySelectorAll<HTMLElement>("[data-live]")) {
         const present = page.getElementById(shown.id);
         if (present === null || (present.dataset.live ?? "") !== shown.dataset.live) return location.reload();

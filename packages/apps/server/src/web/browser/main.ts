@@ -4,9 +4,9 @@ import { includePart } from "./include-part.js";
 import { keepCurrent } from "./keep-current.js";
 import { loadFile } from "./load-file.js";
 import { confirmSaving, sendForm } from "./send-form.js";
-import { showTime } from "./show-time.js";
+import { showTimes } from "./show-time.js";
 
-for (const time of document.querySelectorAll("time")) showTime(time);
+showTimes(document);
 confirmSaving();
 // In a narrow window the tabs scroll sideways.
 for (const tab of document.querySelectorAll<HTMLElement>(".tabs [aria-current=page]"))

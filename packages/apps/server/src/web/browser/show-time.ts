@@ -6,8 +6,12 @@ const units = [
 
 const longestRelativeSeconds = 30 * 24 * 3600;
 
+export function showTimes(parent: ParentNode): void {
+  for (const time of parent.querySelectorAll("time")) showTime(time);
+}
+
 /** Replace the server's UTC by the visitor's local time, or for `data-ago` by the time since then. */
-export function showTime(element: HTMLTimeElement): void {
+function showTime(element: HTMLTimeElement): void {
   const date = new Date(element.dateTime);
   const seconds = (Date.now() - date.getTime()) / 1000;
   const local = date.toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });

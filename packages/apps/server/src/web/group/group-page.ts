@@ -12,9 +12,9 @@ import { hidden } from "../api-forms.js";
 import { progressBar } from "../apply-progress.js";
 import { changeCounts, summaryCounts, waitText } from "../describe.js";
 import { badge, type Html, notice, sendPage, type Tone, table, time } from "../layout.js";
-import { idLinker, type LinkIds } from "../link-ids.js";
 import { tabPath } from "../organization-frame.js";
 import { commitText } from "../repository-pages.js";
+import { loadWording, type Wording } from "../wording.js";
 import { causeTexts, memberBadge, memberPath } from "./describe-member.js";
 import { groupGraph } from "./group-graph.js";
 
@@ -37,14 +37,14 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
   // The page loads itself again when this changes, so that an approval always names the plans that are shown.
   const revision = status === "needs_approval" ? version : status;
   const live = group.endedAt === null && html`data-live="${revision}"`;
-  const title = group.message || "Group of runs";
+  const title = groupTitle(view);
   const author = group.createdBy;
-  const linkIds = await idLinker(request, [title, ...members.flatMap((member) => reasonOf(member) ?? [])]);
-  const rows = members.map((member) => rowOf(member, view, progress, linkIds));
+  const wording = await loadWording(request, group.organization, [title, ...members.map(reasonOf)]);
+  const rows = members.map((member) => rowOf(member, view, progress, wording));
   const hiddenText = `It has ${hiddenCount} more ${hiddenCount === 1 ? "workspace" : "workspaces"} that you may not read.`;
   const body = html`<div class="heading">
-      <div><h1>${linkIds(title)} ${groupBadge(view)}</h1>
-        <p class="muted">${group.id} · ${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
+      <div><h1>${wording.linkedMessage(title)} ${groupBadge(view)}</h1>
+        <p class="muted">${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
       <div class="row" id="totals" ${live}>${totalCounts(members)}</div>
     </div>
     ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}${restoreNotice(view)}${decisionForm(request)}
@@ -56,12 +56,16 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
     { text: organization, href: tabPath(organization, "Workspaces") },
     { text: "Runs", href: tabPath(organization, "Runs") },
   ];
-  return sendPage(request, { title: `${title} · Group`, trail, body });
+  return sendPage(request, { title: `${wording.message(title)} · Group`, trail, body });
 });
 
 function restoreNotice({ status, members }: GroupView): Html | false {
   const isRestored = members.some(({ workspace }) => workspace.isRestored);
   return status === "needs_approval" && isRestored && notice("attention", restoreReason);
+}
+
+export function groupTitle({ group: { message, createdBy, creatorTokenId } }: GroupView): string {
+  return message || `Group of runs${creatorTokenId !== null && createdBy !== "" ? ` by ${createdBy}` : ""}`;
 }
 
 /** A group that a person has stopped has not failed. */
@@ -103,7 +107,7 @@ function rowOf(
   member: MemberView,
   view: GroupView,
   progress: ReadonlyMap<string, ProgressCounts>,
-  linkIds: LinkIds,
+  wording: Wording,
 ): readonly unknown[] {
   const { workspace, run, wait } = member;
   const counts = run && run.status !== "applied" ? progress.get(run.id) : undefined;
@@ -112,7 +116,7 @@ function rowOf(
     html`<a class="name" href="${memberPath(member)}">${workspace.name}</a>`,
     memberBadge(member, view),
     html`${totalCounts([member])}${counts && progressBar(counts)}`,
-    html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${linkIds(reason)}</div>`}${wait && html`<div class="help">${waitText(wait)}</div>`}`,
+    html`${causeTexts(member).map((text) => html`<div>${text}</div>`)}${reason && html`<div class="value help">${wording.reason(reason)}</div>`}${wait && html`<div class="help">${waitText(wait)}</div>`}`,
   ];
 }
 

@@ -1,0 +1,46 @@
+import type { Mention } from "../../store/mentions.js";
+import type { Run } from "../../store/runs.js";
+import { messageWithoutRound } from "../rounds.js";
+import type { Knowledge, Phrase } from "./phrase.js";
+
+/** The message of a triggered run. Its retries, its rounds and its group have that message too, some with a suffix. */
+const triggerPattern = /^Triggered by (run-[A-Za-z\d]{16}) in ([\w-]+)(.*)$/;
+
+export function isTriggerMessage(message: string): boolean {
+  return triggerPattern.test(message);
+}
+
+/** The message of a run or a group. Any but a trigger's is a user's text, and stays as it is. */
+export function messageInWords(message: string, { mentions, mayName }: Knowledge): Phrase {
+  const [, id, name = "", suffix = ""] = triggerPattern.exec(message) ?? [];
+  if (id === undefined) return [message];
+  const mention = mentions.get(id);
+  // The upstream run may have expired.
+  if (mention === undefined) return [`Triggered by ${mayName(name) ? name : "another workspace"}${suffix}`];
+  return ["Triggered by ", { text: mention.workspace.name, mention }, causeOf(mention), suffix];
+}
+
+/** A run without a message, as from the command line, is named by its kind and its author. */
+export function titleOf(run: Run, knowledge: Knowledge): Phrase {
+  const { message, options, createdBy, creatorTokenId } = run;
+  const label = labelOf(run);
+  if (messageWithoutRound(run) === "")
+    return [`${label}${creatorTokenId === null ? "" : ` by ${createdBy}`} ${message}`.trimEnd()];
+  return [options.mode === "destroy" ? `${label}: ` : "", ...messageInWords(message, knowledge)];
+}
+
+function causeOf(upstream: Mention): string {
+  if (upstream.kind === "run" && upstream.commit !== null) return ` at commit ${upstream.commit.slice(0, 7)}`;
+  return upstream.person === null ? "" : ` after an apply by ${upstream.person}`;
+}
+
+function labelOf({ kind, options }: Run): string {
+  const what = { normal: "", destroy: "destroy ", "refresh-only": "refresh " }[options.mode];
+  const label = {
+    apply: what || "apply",
+    saved: `saved ${what}plan`,
+    speculative: `${what}plan`,
+    drift: "drift check",
+  }[kind];
+  return label.trim().replace(/^./, (first) => first.toUpperCase());
+}

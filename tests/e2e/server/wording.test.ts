@@ -1,0 +1,120 @@
+// @module-tag long
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
+import { beforeAll, describe, expect, it } from "vitest";
+import { havePostgres } from "../../kit/servers/postgres.mjs";
+import { resource, until, useRunServer } from "../../support/run-server.js";
+
+const main = 'resource "terraform_data" "stamp" { input = timestamp() }';
+const anyId = /\b(run|sv|cv|grp)-[A-Za-z\d]{16}\b/;
+
+describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () => {
+  const server = useRunServer();
+  const deliveries = {};
+  let shop: { id: string };
+  let upstream: string;
+  let written: string;
+  let held: string;
+
+  async function page(path: string, token = server.token) {
+    const headers = { Cookie: await server.signIn(token) };
+    const { status, text: html } = await server.send("GET", `/app/default${path}`, { headers });
+    expect(status).toBe(200);
+    return { html, text: html.replaceAll(/<[^>]*>/g, "") };
+  }
+
+  // A state write in `shop` holds the run that an apply in `network` triggers there.
+  beforeAll(async () => {
+    const receiver = createServer(async (request, response) => {
+      deliveries[request.url] = await json(request);
+      response.end();
+    }).listen(0, "127.0.0.1");
+    await once(receiver, "listening");
+    const network = await server.workspace({ name: "network" });
+    shop = await server.workspace({ name: "shop", "auto-apply-run-trigger": true });
+    await server.api("POST", `/workspaces/${shop.id}/run-triggers`, resource({}, { sourceable: network.id }));
+    for (const type of ["slack", "generic"]) {
+      const url = `http://127.0.0.1:${receiver.address().port}/${type}`;
+      const settings = { name: type, "destination-type": type, url, enabled: true, triggers: ["run:needs_attention"] };
+      await server.api("POST", `/workspaces/${shop.id}/notification-configurations`, resource(settings));
+    }
+    await server.apply(shop, main);
+    const current = await server.api("GET", `/workspaces/${shop.id}/current-state-version`);
+    const rollback = resource({}, { "rollback-state-version": current.id });
+    const bob = await server.createToken("apply", undefined, "<b>bob");
+    written = (await server.api("PATCH", `/workspaces/${shop.id}/state-versions`, rollback, bob)).id;
+    upstream = await server.startRun(
+      network,
+      main,
+      { "auto-apply": true },
+      await server.createToken("apply", undefined, "alice"),
+    );
+    await server.settled(upstream);
+    held = (await server.api("GET", `/workspaces/${shop.id}/runs`))[0].id;
+    await server.settled(held);
+    return () => void receiver.close();
+  });
+
+  const pages = () => ["", "/@runs", "/shop", `/shop/runs/${held}`];
+
+  it("keeps the IDs in the API", async () => {
+    expect(await server.run(held)).toMatchObject({
+      message: `Triggered by ${upstream} in network`,
+      "hold-reason": expect.stringContaining(written),
+    });
+  });
+
+  it("names the upstream workspace, the people and the time on each page", async () => {
+    for (const path of pages()) {
+      const { html, text } = await page(path);
+      expect(text).toContain("Triggered by network after an apply by alice");
+      expect(text).toMatch(/&lt;b&gt;bob has written the state with serial \d+ \(\d{4}-.* UTC\) since/);
+      expect(text).not.toMatch(anyId);
+      expect(html).toContain('badge attention">Needs approval');
+      expect(html).toContain(`/states/${written}/changes"`);
+      expect(html).not.toMatch(/(badge|notice) bad/);
+    }
+    expect((await page("/network")).text).toContain("Apply by alice");
+  });
+
+  it("has neutral words for what the visitor may not open", async () => {
+    const team = await server.api("POST", "/organizations/default/teams", resource({ name: "watchers" }));
+    const access = resource({ access: "custom", runs: "read" }, { team: team.id, workspace: shop.id });
+    await server.api("POST", "/team-workspaces", access);
+    const ofTeam = (await server.api("POST", `/teams/${team.id}/authentication-token`)).attributes.token;
+    const ofWorkspace = await server.createToken("read", `/workspaces/${shop.id}`);
+    for (const path of pages()) {
+      const [forTeam, forWorkspace] = [await page(path, ofTeam), await page(path, ofWorkspace)];
+      for (const { html, text } of [forTeam, forWorkspace]) {
+        expect(text).toContain("Triggered by another workspace");
+        expect(text).not.toMatch(anyId);
+        expect(["network", "alice", upstream].filter((each) => html.includes(each))).toEqual([]);
+      }
+      expect(forTeam.text).toContain("bob has written the state since");
+      expect(forTeam.html).not.toContain(written);
+      expect(forWorkspace.text).toContain("bob has written the state with serial");
+    }
+  });
+
+  it("sends words to a chat, and IDs to a program", async () => {
+    await until(() => deliveries["/slack"]?.text.includes("written") && deliveries["/generic"]?.run_id === held);
+    expect(deliveries["/slack"].blocks.slice(0, 2).map(({ text }) => text.text)).toEqual([
+      expect.stringMatching(/^default\/shop: <b>bob has written the state with serial \d+ \(.* UTC\) since/),
+      "Triggered by network",
+    ]);
+    expect(deliveries["/generic"].notifications[0].message).toContain(written);
+  });
+
+  it("is red after an interrupted apply", async () => {
+    server.sql(`UPDATE runs SET hold_reason = 'The apply was interrupted.' WHERE id = '${held}'`);
+    for (const path of pages()) expect((await page(path)).html).toContain('badge bad">Needs approval');
+  });
+
+  it("names the run in the state's history and in the audit log", async () => {
+    await server.api("POST", `/runs/${held}/actions/apply`, {});
+    await until(async () => (await server.run(held)).status === "applied");
+    expect((await page("/shop/states")).text).toContain("Triggered by network after an apply by alice");
+    expect((await page("/@audit")).text).toContain("approved the run Triggered by network after an apply by alice");
+  });
+});
