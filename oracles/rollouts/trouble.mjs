@@ -1,0 +1,68 @@
+// Delays the calls of one apply, and kills it or fails one of its calls.
+import { setTimeout } from "node:timers/promises";
+
+/** Time for the calls that have ended to reach the journal. `withoutOrphans` deals with those that do not. */
+const settleMs = 15;
+
+/** Run `apply`. The result also counts its `writes`, and says whether the trouble `hasStruck`. */
+export async function withTrouble(world, random, trouble, apply) {
+  const { cluster } = world;
+  let writes = 0;
+  let hasStruck = false;
+  /** @type {Promise<object> | undefined} */
+  let atKill;
+
+  async function kill(call, perform) {
+    // A creation that nobody has recorded leaves an orphan, which the operator would delete.
+    if (trouble.isAfterEffect && call.operation !== "create") perform();
+    world.log(`  killed at: ${call.operation} ${call.kind} ${call.subject}`);
+    await setTimeout(settleMs);
+    return world.snapshot();
+  }
+
+  cluster.intercept = async (call, perform) => {
+    await setTimeout(random.below(3));
+    // A check of the plan is no part of the apply, and the second half of an update cannot be refused.
+    const counts =
+      (call.operation !== "read" || writes > 0) && !(trouble?.kind === "error" && call.operation === "update");
+    const strikes = counts && writes++ === trouble?.at && ["kill", "error"].includes(trouble.kind);
+    hasStruck ||= strikes;
+    if (strikes && trouble.kind === "kill") atKill = kill(call, () => attempt(perform));
+    await atKill;
+    if (strikes || atKill) throw new Error("The service is unavailable.");
+    try {
+      return perform();
+    } finally {
+      world.log(`  ${call.operation} ${call.kind} ${call.subject}; down: ${cluster.down.join(" ")}`);
+    }
+  };
+  const result = await apply();
+  cluster.intercept = async (_call, perform) => perform();
+  if (atKill) world.restore(afterKill(await atKill, cluster.shape));
+  return { ...result, writes, hasStruck };
+}
+
+function attempt(perform) {
+  try {
+    perform();
+  } catch {
+    // The killed run never hears of the failure.
+  }
+}
+
+/** With `recovery = false` the journal stays on the machine, and the next run is on another one. */
+function afterKill({ files, data }, { recovery, check }) {
+  const kept = Object.entries(files).filter(([name]) => recovery || !name.includes("journal"));
+  const objects = withoutOrphans(data.objects, kept);
+  // Without a check, nothing waits for a node, so an interrupted restart ends by itself.
+  if (check === "none")
+    for (const object of Object.values(objects)) if (object.kind === "node") object.hasBooted = true;
+  return { files: Object.fromEntries(kept), data: { ...data, objects } };
+}
+
+/** The operator deletes the objects that neither the state nor the journal knows. */
+function withoutOrphans(objects, files) {
+  const records = files.flatMap(([name, text]) => (/tfstate$|journal/.test(name) ? text : [])).join("");
+  const isRecorded = (id) => new RegExp(`"id": ?"${id}"`).test(records);
+  return Object.fromEntries(Object.entries(objects).filter(([id]) => isRecorded(id)));
+}
