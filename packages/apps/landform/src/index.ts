@@ -8,6 +8,7 @@ export type { AvailableUpgrade, HoldingConstraint } from "@landform/edits/releas
 export type { Upgrade, UpgradeVerdict } from "@landform/edits/upgrade";
 export type { ApplyStanding } from "@landform/engine";
 export type { PlanDocument } from "@landform/json-output";
+export type { Rollout } from "@landform/plan";
 export type { MarkdownOptions } from "@landform/plan-view/review";
 export type {
   InProcessProvider,

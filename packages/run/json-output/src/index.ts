@@ -39,6 +39,7 @@ export {
   planLines,
   savedPlanLines,
 } from "./log/plan-lines.js";
+export { waveLine, waveText } from "./log/rollout-lines.js";
 export {
   statusWord,
   type TestCounts,
@@ -58,7 +59,6 @@ export {
   testSummaryLine,
   testSummaryStart,
 } from "./log/test-lines.js";
-export { waveLine, waveText } from "./log/wave-line.js";
 export { formatOutputs, type OutputsDocument, type OutputValueDocument, outputsDocument } from "./outputs-document.js";
 export type {
   ActionWord,

@@ -1,6 +1,7 @@
 import type { CheckDocument } from "./checks-document.js";
 import type { ConfigurationDocument } from "./configuration-types.js";
 import type { Json, JsonObject } from "./json.js";
+import type { RolloutDocument } from "./rollout-document.js";
 
 /** What `show -json PLANFILE` prints, format version 1.2. Keys are in this order; absent ones are left out. */
 export interface PlanDocument {
@@ -14,6 +15,8 @@ export interface PlanDocument {
   /** Left to a later plan. */
   readonly deferred_changes?: readonly DeferredChangeDocument[];
   readonly action_invocations?: readonly InvocationDocument[];
+  /** Only landform, if the plan changes the members of a resource or module in waves. */
+  readonly rollouts?: readonly RolloutDocument[];
   readonly prior_state?: StateDocument;
   readonly configuration?: ConfigurationDocument;
   readonly relevant_attributes?: readonly RelevantAttributeDocument[];

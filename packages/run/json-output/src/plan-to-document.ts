@@ -18,6 +18,7 @@ import type {
   ResourceChangeDocument,
 } from "./plan-document.js";
 import { plannedValues } from "./planned-values.js";
+import { rolloutDocument } from "./rollout-document.js";
 import { type SchemaSource, schemasOf } from "./schema-source.js";
 import { stateDocument } from "./state-document.js";
 import { valueJson } from "./value-json.js";
@@ -52,6 +53,7 @@ export function planDocument(
     ...(plan.invocations.length > 0 && {
       action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
     }),
+    ...(plan.rollouts && { rollouts: plan.rollouts.map(rolloutDocument) }),
     ...(prior.value.values !== undefined && { prior_state: prior.value }),
     configuration: configurationDocument(root, schemas, dialect, fail),
     ...(plan.relevantAttributes.length > 0 && { relevant_attributes: relevantAttributeDocuments(plan) }),

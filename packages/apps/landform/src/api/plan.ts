@@ -16,6 +16,7 @@ import {
   isApplyable,
   isMove,
   type PlanMode,
+  type Rollout,
 } from "@landform/plan";
 import type { MarkdownOptions, ReviewedPlan } from "@landform/plan-view/review";
 import {
@@ -89,6 +90,8 @@ export class LandformPlan {
   readonly changes: readonly PlannedChange[];
   /** The resources whose changes are deferred to the next round. */
   readonly waiting: readonly string[];
+  /** The rollouts that change their members in waves, in the order of the apply. */
+  readonly rollouts: readonly Rollout[];
   /** After `minimalRefresh`: how many objects were not read. */
   readonly unreadObjects: number | undefined;
   readonly warnings: readonly Diagnostic[];
@@ -101,6 +104,7 @@ export class LandformPlan {
     this.mode = content.plan.mode;
     this.hasChanges = isApplyable(content.plan) || content.plan.origin.isRound === true;
     this.waiting = deferredBlocks(content.plan);
+    this.rollouts = rolloutsOf(content);
     this.changes = changesOf(content);
     this.summary = summaryOf(this.changes);
     this.unreadObjects = content.plan.unreadObjects;
@@ -228,6 +232,19 @@ function changesOf({ plan, project }: PlanContent): readonly PlannedChange[] {
       ...(each.deposedKey !== undefined && { deposedKey: each.deposedKey }),
       isImport: each.change.importing !== undefined,
     }));
+}
+
+function rolloutsOf({ plan, project }: PlanContent): readonly Rollout[] {
+  const shown = (address: string): string => hideKeys(address, project);
+  return (plan.rollouts ?? []).map(({ label, size, waves, checks, afterLastWave }) => ({
+    label: shown(label),
+    size,
+    waves: waves.map(({ members }) => ({
+      members: members.map(({ address, standing }) => ({ address: shown(address), standing })),
+    })),
+    checks: checks.map(shown),
+    afterLastWave: afterLastWave.map(shown),
+  }));
 }
 
 function summaryOf(changes: readonly PlannedChange[]): PlanSummary {

@@ -49,6 +49,11 @@ const spellings: readonly Spelling[] = [
   { files: hclOrJson, kind: "output", pattern: (name) => String.raw`(?:\.outputs(?:\.|\[")|\boutput\s*= ")${name}` },
   // `lifecycle "module.*.type.name"`
   { files: lifecycleRules, pattern: (_, address) => `^lifecycle ".*${startOfName}${address}` },
+  // `rollout_with = ["type.name"]`, or an element of that list on its own line
+  {
+    files: lifecycleRules,
+    pattern: (_, address) => String.raw`^(?:.*\brollout_with\b.*|\s*)".*${startOfName}${address}`,
+  },
   // `TF_VAR_name` or `-var name=1`
   { files: scripts, kind: "var", pattern: (name) => `TF_VAR_${name}` },
   { files: scripts, kind: "var", pattern: (name) => `-var${beforeValue}${name}(?==)` },

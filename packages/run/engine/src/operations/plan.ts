@@ -50,8 +50,9 @@ import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
-import { unmatchedPatterns, unmatchedRules } from "../walk/plan/unmatched-patterns.js";
+import { unmatchedPatterns } from "../walk/plan/unmatched-patterns.js";
 import { unknownReplacements } from "../walk/plan/unmatched-replacements.js";
+import { unmatchedRules } from "../walk/plan/unmatched-rules.js";
 import { walk } from "../walk/walk.js";
 import { checkApplyOrder } from "./check-apply-order.js";
 import { addedMembers, amendRefresh, amendResults, guardPlan } from "./plan-additions.js";
@@ -266,13 +267,14 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   return run.results;
 }
 
-/** Warnings for the patterns and `-replace` addresses that match nothing. */
-function unmatched({ context, request, moves, selection }: Planning, { modules }: PlanRun): readonly Diagnostic[] {
+/** Report the patterns and `-replace` addresses that match nothing. */
+function unmatched(planning: Planning, { modules }: PlanRun): readonly Diagnostic[] {
+  const { context, request, moves, selection, rules } = planning;
   const search = { config: context.config, states: [moves.state, request.priorState], modules };
   return [
     ...unmatchedPatterns(request, selection, search),
     ...unknownReplacements(request.forceReplace, context.config, moves.state),
-    ...unmatchedRules(search),
+    ...unmatchedRules(rules, search, request.mode === "normal"),
   ];
 }
 

@@ -15,7 +15,7 @@ import { evaluateRules } from "../rules/evaluate-rules.js";
 import { indexState } from "../state-index.js";
 import { createRun } from "../walk/create-run.js";
 import { validateUndeclaredImports } from "../walk/imports/validate-imports.js";
-import { unmatchedRules } from "../walk/plan/unmatched-patterns.js";
+import { unmatchedRules } from "../walk/plan/unmatched-rules.js";
 import { validateVertex } from "../walk/validate/validate-vertex.js";
 import { recordValue, walk } from "../walk/walk.js";
 
@@ -27,8 +27,9 @@ export function validate(context: OperationContext): Promise<{ readonly diagnost
     if (!diags.hasErrors) await validateConfig(context, providers, schemas, diags);
     if (!diags.hasErrors) {
       const { config } = context;
-      diags.addAll(checkRuleAttributes(evaluateRules(context, undefined, diags), config, schemas));
-      diags.addAll(unmatchedRules({ config, states: [] }));
+      const rules = evaluateRules(context, undefined, diags);
+      diags.addAll(checkRuleAttributes(rules, config, schemas));
+      diags.addAll(unmatchedRules(rules, { config, states: [] }, true));
     }
     return { diagnostics: diags.items };
   });

@@ -17,6 +17,7 @@ import { valueJson } from "../value-json.js";
 import { plannedInvocationLine } from "./invocation-lines.js";
 import type { LogLine } from "./log-line.js";
 import { type ResourceAddressDocument, resourceAddressDocument } from "./resource-address.js";
+import { plannedRolloutLine } from "./rollout-lines.js";
 
 export type PlannedAction = "noop" | "move" | "create" | "read" | "update" | "replace" | "delete" | "import" | "remove";
 
@@ -56,6 +57,7 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
     ...drift.map((change) => driftLine(change, dialect)),
     ...changes.filter(hasEffect).map((change) => plannedChangeLine(change, dialect)),
     ...plan.invocations.map(plannedInvocationLine),
+    ...(plan.rollouts ?? []).map(plannedRolloutLine),
     changeSummaryLine(countChanges(changes, plan.invocations.length, dialect)),
     ...describeRules(plan).map((message): LogLine => ({ level: "info", message, fields: { type: "lifecycle_rule" } })),
     ...(plan.unreadObjects === undefined ? [] : [unreadLine(plan.unreadObjects)]),

@@ -11,6 +11,7 @@ import {
 import {
   concealSecrets,
   createSecretMasker,
+  describeRollout,
   formatCondition,
   formatUnread,
   hasEffect,
@@ -19,6 +20,7 @@ import {
   type Plan,
   planOrigins,
   type ResourceInstanceChange,
+  type Rollout,
 } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
 import { shownPlan, type ViewedProject } from "../plan/shown-plan.js";
@@ -83,7 +85,7 @@ export function planText(
 ): string {
   const { plan: shown, note } = shownPlan(planned, project);
   const plan = concealSecrets(shown, secrets);
-  const text = renderPlan(shownDocument(plan, schemas, showSensitive), {
+  const changes = renderPlan(shownDocument(plan, schemas, showSensitive), {
     style,
     width,
     showSensitive,
@@ -91,6 +93,7 @@ export function planText(
     hasUnread: (plan.unreadObjects ?? 0) > 0,
     ...diffSettings(plan, schemas, dialect),
   });
+  const text = changes + (plan.rollouts ?? []).map((rollout) => rolloutText(rollout, style)).join("");
   if (beforeSummary === true) return text;
   const { maskMessage } = createSecretMasker(secrets);
   const hiding = showSensitive ? undefined : hidingNote(planOrigins(plan));
@@ -100,6 +103,13 @@ export function planText(
     ...(plan.unreadObjects === undefined ? [] : [formatUnread(plan.unreadObjects)]),
   ];
   return notes.length === 0 ? text : `${text}\n${notes.join("\n")}\n`;
+}
+
+const mostWaves = 30;
+
+function rolloutText(rollout: Rollout, style: TextStyle): string {
+  const { title, lines } = describeRollout(rollout, mostWaves);
+  return `\n${style.bold(escapeLine(title))}\n${lines.map((line) => `  ${escapeLine(line)}\n`).join("")}`;
 }
 
 /** What every view needs besides the document to compute a plan's diffs. */

@@ -10,6 +10,7 @@ import {
   type OutputExplanation,
   type Plan,
   planOrigins,
+  rolloutNote,
   type SecretMasker,
   unreadNote,
 } from "@landform/plan";
@@ -82,6 +83,7 @@ function planNotes(plan: Plan): readonly string[] {
   else if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
   if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
   if (excludes.length > 0) notes.push(`The plan excludes ${excludes.join(", ")}.`);
+  notes.push(...(plan.rollouts ?? []).map(rolloutNote));
   const unread = unreadNote(plan);
   if (unread !== undefined) notes.push(unread);
   const hiding = hidingNote(planOrigins(plan));

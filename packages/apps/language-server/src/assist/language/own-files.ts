@@ -19,6 +19,8 @@ export function landformSettings(): readonly Member[] {
     block("lifecycle pattern*", "Protects or ignores the matching resources, in any module.", [
       ...protections(),
       flag("allow_shared_destroy", "Whether a plan may destroy an object that another address holds too."),
+      argument("rollout", number, "How many instances of the resource or module change at a time."),
+      texts("rollout_with", "The addresses of the resources and health checks that change with each instance."),
     ]),
     block("review pattern*", "What an apply does not compare with the reviewed plan.", [
       value("ignore", "The attributes that may differ.", required, constant),

@@ -49,22 +49,11 @@ export function unmatchedPatterns(
   );
 }
 
-/** Warn of each lifecycle rule that matches no managed resource. */
-export function unmatchedRules(search: PatternSearch): readonly Diagnostic[] {
-  const places = search.states.length === 0 ? "the configuration" : "the configuration or the state";
-  return (search.config.module.lifecycleRules ?? [])
-    .filter(({ pattern }) => !matchesAnything(pattern, search, true))
-    .map(({ pattern, range }) => {
-      const detail = `${pattern.text} matches no managed resource in ${places}. ${patternAdvice}`;
-      return warningAt(range, "Lifecycle rule matches nothing", detail);
-    });
-}
-
-const patternAdvice =
+export const patternAdvice =
   "A pattern must match from the start of an address: begin it with * to include the resources of all modules.";
 
 /** A block whose keys are unknown counts as a match, and so does one that has no instances at present. */
-function matchesAnything(pattern: AddressPattern, search: PatternSearch, onlyManaged: boolean): boolean {
+export function matchesAnything(pattern: AddressPattern, search: PatternSearch, onlyManaged: boolean): boolean {
   const counts = ({ resource }: Pick<AbsResourceInstance, "resource">) => !onlyManaged || resource.mode === "managed";
   const matches = (address: AbsResourceInstance) => counts(address) && matchesPattern(pattern, address);
   const ruledOut = new Set(search.ruledOut);

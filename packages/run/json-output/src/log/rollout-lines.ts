@@ -1,6 +1,13 @@
 import { formatCount } from "@landform/diagnostics";
-import type { WaveEvent } from "@landform/plan";
+import { type Rollout, rolloutNote, type WaveEvent } from "@landform/plan";
+import { rolloutDocument } from "../rollout-document.js";
 import type { LogLine } from "./log-line.js";
+
+/** The message lists the waves, because it is all that the client of a remote run shows. */
+export function plannedRolloutLine(rollout: Rollout): LogLine {
+  const fields = { type: "planned_rollout", rollout: rolloutDocument(rollout) };
+  return { level: "info", message: rolloutNote(rollout), fields };
+}
 
 export function waveLine(event: WaveEvent): LogLine {
   const { label, number, count, members } = event;
