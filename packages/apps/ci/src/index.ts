@@ -1,6 +1,7 @@
 // What the server shares with `landform ci`: reports, stored plans and their comparison. The commands are in commands.ts.
 
 export { isConfigurationFile } from "@landform/analysis";
+export { markdownProse } from "@landform/plan-view/review";
 export { changesBeyondReview, type PlannedRoot, toRecordedRoot } from "./compare/compare-changes.js";
 export { ignoredAttributeTestFromSources } from "./compare/ignored-attributes.js";
 export { FileIndex, isSettingsFile, outsideReadPattern, pathAndParents, versionFilesOf } from "./file-index.js";

@@ -74,7 +74,9 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
         openIgnoring(generatedCode, { ...options, init: task.cliArguments.init ?? {}, signal }),
       ),
     );
-    if (task.keepsReview && task.action === "plan") await keepReach(prepared.directory, task, channel);
+    // The server asks which files affect the workspace when it compares commits, and uploads with a working directory.
+    const needsReach = task.keepsReview || task.workingDirectory !== "";
+    if (needsReach && task.action === "plan") await keepReach(prepared.directory, task, channel);
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
   if (outcome.kind === "applied" && task.keepsFiles)

@@ -161,7 +161,8 @@ export async function approveOrWait(change: RunChange, member: GroupMember | und
   if (member?.approvedBy) return concludeApproved(change, member);
   if (holdReason !== undefined) return hold(change, holdReason);
   if (!hasAutoApply(change.run, change.workspace, member)) return change.moveTo("planned");
-  const missing = await missingApproval(change, member, historyQueries(change.transaction, change.workspace.id));
+  const queries = historyQueries(change.transaction, change.workspace, change.run.id);
+  const missing = await missingApproval(change, member, queries);
   const objection =
     (await objectionToAutoApply(change.transaction, change.run, change.workspace)) ??
     objectionToDestruction(change.run, change.workspace);

@@ -62,6 +62,13 @@ export function lastWriteWithoutRun(
     .executeTakeFirst();
 }
 
+/** For a query of `configurations`: a plan of it was declined since the last approval, so the rule compares its files. */
+export const isOfDeclinedPlan = sql<boolean>`EXISTS (SELECT FROM workspaces
+  JOIN runs AS approved ON approved.id = approved_run_id
+  JOIN runs AS declined ON declined.workspace_id = workspaces.id AND declined.ended_at > approved.ended_at
+  WHERE workspaces.id = configurations.workspace_id
+    AND declined.configuration_id = configurations.id AND declined.variable_digests IS NOT NULL)`;
+
 export async function saveVariableDigests(
   { query }: Store,
   runId: string,

@@ -1,13 +1,16 @@
-import { formatNameList } from "@landform/ci";
+import { formatNameList, markdownProse } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
 import type { Status } from "@landform/forge";
 import { cautionsOf } from "../runs/behind/cautions.js";
 import { publishedUrl } from "../store/settings.js";
 import { behindWorkspaces, staysBehind, type Workspace } from "../store/workspaces.js";
+import { holdsAfterMerge } from "./announce-holds.js";
 import type { Check } from "./check.js";
 import { areAllFinal, type WorkspaceResult } from "./workspace-results.js";
 
 type CommitStatus = Pick<Status, "state" | "description"> & { readonly url?: string | undefined };
+
+const waitsAfterMerge = "**Waits for a person after the merge:**";
 
 /** The workspaces that are behind on those `branches` whose head is `commit`. Call this after loading the commit's runs. */
 export async function workspacesBehindHead(
@@ -47,11 +50,16 @@ export async function cautionParagraphs(check: Check, results: readonly Workspac
     check.database,
     results.map(({ workspace }) => workspace),
   );
-  return results.flatMap(({ workspace, run }) => {
+  const paragraphs: string[] = [];
+  for (const result of results) {
+    const { workspace, run } = result;
     const caution = run?.hasChanges ? cautions.get(workspace.id) : undefined;
     // Names of workspaces can have underscores, which are markup.
-    return caution === undefined ? [] : `**Waits for a person after the merge:** ${caution.replaceAll("_", "\\_")}`;
-  });
+    if (caution !== undefined) paragraphs.push(`${waitsAfterMerge} ${caution.replaceAll("_", "\\_")}`);
+    const holds = (await holdsAfterMerge(check.database, result, results)).join(" ");
+    if (holds !== "") paragraphs.push(`${waitsAfterMerge} \`${workspace.name}\`. ${markdownProse(holds)}`);
+  }
+  return paragraphs;
 }
 
 /** For the comment of a merge: the other workspaces of its branch that have not applied an earlier commit. */

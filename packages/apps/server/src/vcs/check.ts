@@ -1,8 +1,8 @@
 import { outsideReadPattern } from "@landform/ci";
-import { parseShape, shape } from "@landform/diagnostics";
 import type { Forge, Tag } from "@landform/forge";
 import type { Database, Transaction } from "../database/database.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
+import { isAffected, showsDownloadsInside, triggersOf } from "../runs/file-triggers.js";
 import { type ForgeConnection, findConnection } from "../store/forge-connections.js";
 import { holdsRepository, type Repository } from "../store/repositories.js";
 import type { RepositoryLink } from "../store/repository-links.js";
@@ -13,7 +13,6 @@ import type { Origin } from "./commit-runs.js";
 import { repositoriesOf } from "./open-forge.js";
 import { type Snapshot, takeSnapshot, withAttributedFiles } from "./snapshot.js";
 import { withSubmodules } from "./submodules.js";
-import { isAffected, triggersOf } from "./triggers.js";
 
 /** A workspace with its connection to the repository. */
 export interface LinkedWorkspace {
@@ -189,12 +188,6 @@ async function workspacesWithSelfContainedModules(
     workspaces.map(({ id }) => id),
     "reach",
   );
-  const staysInside = ({ id, workingDirectory }: Workspace): boolean => {
-    const expected = shape.object({
-      workingDirectory: shape.oneOf(workingDirectory),
-      downloadsMayLeave: shape.oneOf(false),
-    });
-    return parseShape(stored.get(id)?.toString() ?? "", expected) !== undefined;
-  };
+  const staysInside = (workspace: Workspace): boolean => showsDownloadsInside(workspace, stored.get(workspace.id));
   return new Set(workspaces.filter(staysInside).map(({ id }) => id));
 }

@@ -1,5 +1,6 @@
 import type { Transaction } from "../database/database.js";
 import { messageOf } from "../runs/commit-run.js";
+import { triggersOf } from "../runs/file-triggers.js";
 import type { FoundMember } from "../runs/group/find-members.js";
 import { startGroup } from "../runs/group/start-group.js";
 import type { GroupMember } from "../store/run-groups.js";
@@ -7,7 +8,6 @@ import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { ingressAttributesOf, type Origin } from "./commit-runs.js";
 import { refuseIfIncomplete, type Snapshot } from "./snapshot.js";
-import { triggersOf } from "./triggers.js";
 
 export interface CommitMember
   extends FoundMember,

@@ -2,6 +2,7 @@ import type { Database, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { compareWorkspaces } from "../runs/behind/compare.js";
 import { startCommitRun } from "../runs/commit-run.js";
+import { triggersOf } from "../runs/file-triggers.js";
 import type { Changes } from "../store/changes.js";
 import { type Configuration, currentConfiguration } from "../store/configurations.js";
 import { hintWorkspace, useRepository } from "../store/repositories.js";
@@ -12,7 +13,6 @@ import { keyOfTag, matchingTags } from "./follow-tags.js";
 import { type Account, askForge, connectionOf, repositoriesOf } from "./open-forge.js";
 import { refuseIfIncomplete, type Snapshot, takeSnapshot } from "./snapshot.js";
 import { withSubmodules } from "./submodules.js";
-import { triggersOf } from "./triggers.js";
 
 const targetMembers = ["connectionId", "installationId", "identifier", "branch", "hasSubmodules", "tagsRegex"] as const;
 

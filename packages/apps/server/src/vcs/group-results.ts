@@ -12,12 +12,15 @@ import type { WorkspaceResult } from "./workspace-results.js";
 export class CommitGroups {
   readonly #groups: readonly LoadedGroup[];
   readonly #members: ReadonlyMap<string, Progress>;
+  /** Releases up to 0.9 did not record `hasOwnChanges` for a pull request. */
+  readonly #knowsOwnChanges: boolean;
 
   constructor(groups: readonly LoadedGroup[]) {
     this.#groups = groups;
     this.#members = new Map(
       groups.flatMap(({ members }) => members.map((each) => [each.member.workspaceId, each] as const)),
     );
+    this.#knowsOwnChanges = [...this.#members.values()].some(({ member }) => member.hasOwnChanges);
   }
 
   static async load(store: Store, groups: readonly RunGroup[]): Promise<CommitGroups> {
@@ -39,7 +42,8 @@ export class CommitGroups {
     if (member.outcome === null) {
       const run = progress.kind === "failed" ? (newest ?? own) : own;
       const preview = run === undefined ? progress.planned : undefined;
-      return [{ workspace, upstreamIds, ...(run && { run }), ...(preview && { preview }) }];
+      const isOnlyDependent = this.#knowsOwnChanges ? !member.hasOwnChanges : !member.isRequired;
+      return [{ workspace, upstreamIds, isOnlyDependent, ...(run && { run }), ...(preview && { preview }) }];
     }
     if (member.outcome === "unchanged" || (member.outcome === "held" && !member.isRequired)) return [];
     // A newer run than the group's own is a person's retry, and takes its place.

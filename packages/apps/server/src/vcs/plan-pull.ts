@@ -3,6 +3,7 @@ import type { Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { cancelRun } from "../runs/change-run.js";
 import { startCommitRun } from "../runs/commit-run.js";
+import { triggersOf } from "../runs/file-triggers.js";
 import { type FoundMember, findMembers } from "../runs/group/find-members.js";
 import { findOrganization } from "../store/organizations.js";
 import { listPullPlans, type Pull, type PullKey, type PullPlan, savePullPlans } from "../store/pull-requests.js";
@@ -21,7 +22,6 @@ import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
 import { saveCommit } from "./commit-runs.js";
 import { changedFiles, pullSnapshot } from "./pull-files.js";
 import { refuseIfIncomplete, type Snapshot } from "./snapshot.js";
-import { triggersOf } from "./triggers.js";
 
 interface PullWorkspace extends Follower {
   /** The pull request's files, as this workspace gets them. */
@@ -107,8 +107,9 @@ async function startPlans(
   if (members.size === 0) return;
   const requests = [...members].flatMap(([id, member]) => {
     const kept = { previewId: plans.get(id)?.runId ?? null, pausedRunId: before.get(id)?.pausedRunId ?? null };
-    const { snapshot } = byId.get(id) ?? {};
-    return snapshot ? { ...member, snapshot, ...(!outdated.has(id) && kept) } : [];
+    const { snapshot, isAffected } = byId.get(id) ?? {};
+    const hasOwnChanges = isAffected ?? before.get(id)?.hasOwnChanges ?? Boolean(plans.get(id)?.runId);
+    return snapshot ? { ...member, snapshot, hasOwnChanges, ...(!outdated.has(id) && kept) } : [];
   });
   await startCommitGroup(transaction, check, { ...check.originOf(pull.headBranch), pull }, requests);
 }

@@ -5,8 +5,8 @@ import type { Commit, Forge } from "@landform/forge";
 import { type ArchiveEntry, ArchiveError, checkArchive, readArchiveEntries } from "../archive/read-archive.js";
 import { type AddEntry, writeArchive } from "../archive/write-archive.js";
 import { formatSize, limits } from "../limits.js";
+import { isAffected, triggersOf } from "../runs/file-triggers.js";
 import type { Workspace } from "../store/workspaces.js";
-import { isAffected, triggersOf } from "./triggers.js";
 
 /** The files of one commit as an archive ready for a run, or the reason why they cannot be run. */
 export type Snapshot = { readonly commit: Commit } & (Files | { readonly kind: "refused"; readonly reason: string });

@@ -3,6 +3,7 @@ import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { compareWorkspaces } from "../runs/behind/compare.js";
 import { startCommitRun } from "../runs/commit-run.js";
+import { triggersOf } from "../runs/file-triggers.js";
 import { findMembers } from "../runs/group/find-members.js";
 import { hasApplyRun } from "../store/commit-runs.js";
 import { type PullKey, plansOfMerge, pullMergedAs, updatePullPlan } from "../store/pull-requests.js";
@@ -15,7 +16,6 @@ import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
 import { type Origin, saveCommit } from "./commit-runs.js";
 import { ignoreNotFound } from "./open-forge.js";
 import { refuseIfIncomplete, type Snapshot, takeSnapshot } from "./snapshot.js";
-import { triggersOf } from "./triggers.js";
 import { markPlansOutdated, unshownFiles } from "./unshown-files.js";
 
 /** A commit that is new to one workspace. */

@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { commentBytesAvailable, ownComments, renderReport, upsertComment } from "@landform/ci";
 import type { Comment, PullRequest } from "@landform/forge";
 import { cancelRun } from "../runs/change-run.js";
+import { triggersOf } from "../runs/file-triggers.js";
 import { deletePull, findPull, listPullPlans, markShown, type Pull, savePull } from "../store/pull-requests.js";
 import type { Check } from "./check.js";
 import { storableText } from "./commit-runs.js";
 import { ignoreNotFound } from "./open-forge.js";
 import { dropGroup } from "./plan-pull.js";
-import { triggersOf } from "./triggers.js";
 
 /** Record a pull request that is open or merged, if a workspace that plans pull requests follows its base. */
 export async function trackPull(check: Check, pull: PullRequest): Promise<boolean> {

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { codeBlocks, read } from "../../../../../tests/manual/repository.js";
 import { archiveOf } from "../../../../../tests/support/run-server.js";
 import { readArchiveEntries } from "../archive/read-archive.js";
+import { isAffected, matchesPattern, triggersOf } from "../runs/file-triggers.js";
 import { mergeSnapshots, refuseIfIncomplete, stripTopDirectoryAndIndex, withAttributedFiles } from "./snapshot.js";
-import { isAffected, matchesPattern, triggersOf } from "./triggers.js";
 
 const call = (source) => `module "m" {\n  source = "${source}"\n}\n`;
 const link = (linkname) => ({ type: "symlink", linkname });

@@ -1,11 +1,11 @@
 import path from "node:path";
 import { isConfigurationFile, notPlannedNote } from "@landform/ci";
+import { triggersOf, withoutFilter } from "../runs/file-triggers.js";
 import type { Pull } from "../store/pull-requests.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { changedFiles, pullSnapshot } from "./pull-files.js";
 import type { Snapshot } from "./snapshot.js";
-import { triggersOf } from "./triggers.js";
 import { areAllFinal, type WorkspaceResult } from "./workspace-results.js";
 
 /**
@@ -64,8 +64,4 @@ export function configurationParagraphs(
 function hasFilter(workspace: Workspace): boolean {
   const triggers = triggersOf(workspace);
   return triggers["trigger-patterns"].length + triggers["trigger-prefixes"].length > 0;
-}
-
-function withoutFilter(workspace: Workspace): Workspace {
-  return { ...workspace, notes: { ...workspace.notes, "trigger-patterns": [], "trigger-prefixes": [] } };
 }

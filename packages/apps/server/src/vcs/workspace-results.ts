@@ -23,6 +23,8 @@ export interface WorkspaceResult {
   readonly waitsFor?: "a lock" | "a worker";
   /** The IDs of the members of its group that it depends on, directly or indirectly. */
   readonly upstreamIds?: readonly string[];
+  /** It is in a group, and the commit changes none of its own files. */
+  readonly isOnlyDependent?: boolean;
 }
 
 export function areAllFinal(results: readonly WorkspaceResult[]): boolean {

@@ -5,6 +5,7 @@ import type { Log } from "../errors.js";
 import { archiveUnused } from "../store/configurations.js";
 import { summarizeOldStates } from "../store/dependencies.js";
 import { expiredRuns } from "../store/expired-runs.js";
+import { isOfDeclinedPlan } from "../store/history.js";
 import { deleteEmptyGroups } from "../store/run-groups.js";
 import { publishedSetting } from "../store/settings.js";
 
@@ -18,6 +19,7 @@ export async function cleanUp(database: Database, log?: Log): Promise<void> {
   await summarizeOldStates(database);
   await archiveUnused(database)
     .where("createdAt", "<", secondsAgo(7 * daySeconds))
+    .where(({ not }) => not(isOfDeclinedPlan))
     .execute();
   await query
     .deleteFrom("stateVersions")

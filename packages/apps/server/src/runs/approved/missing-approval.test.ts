@@ -8,6 +8,9 @@ const approvedFiles = upload("cv-approved");
 const otherFiles = upload("cv-other");
 const staged = upload("cv-staged", "staged");
 const commit = { ...upload("cv-commit", "untrusted"), ingress: { commit: "abcdef012" } };
+// `reads` stands for the files that affect the workspace. It is null once the archive has been deleted.
+const ofOtherRoot = { configuration: { ...upload("cv-other-root"), reads: "cv-approved" } };
+const ofDeletedFiles = { configuration: { ...upload("cv-deleted"), reads: null } };
 const size = (value) => [{ key: "size", value }];
 const engine = (digest) => ({ "terraform engine": [digest] });
 const laterRound = { previousRunId: "run-0" };
@@ -46,7 +49,8 @@ const afterArrival = { from: 60, to: 70 };
 const planOfOtherFiles = { ...unapplied, ...ofOtherFiles, from: 80, to: 90 };
 
 /** `others` are named run-1, run-2 and so on. `approved` is null if nothing has been approved. */
-function check({ run: own, approved = {}, others = [], member, events = { applying: 5 }, editedAt, values }) {
+function check({ run: own, approved = {}, others = [], member, events = { applying: 5 }, editedAt, ...facts }) {
+  const { values = {}, sensitiveNames = [], hasRepository = false, planned } = facts;
   const run = runOf("run-new", { ...unapplied, status: "planning", follows: "approved", from: 100, to: null, ...own });
   const runs = [
     ...(approved ? [runOf("run-approved", { from: 0, to: 10, ...approved })] : []),
@@ -57,7 +61,14 @@ function check({ run: own, approved = {}, others = [], member, events = { applyi
     findRun: async (id) => runs.find((each) => each.id === id),
     inputsOfRun: async ({ configuration, variables }) => configuration && { configuration, variables },
     listEvents: async () => Object.entries(events).map(([action, minute]) => ({ action, createdAt: at(minute) })),
-    digestsOfVariables: async () => values,
+    variables: async () => ({ values, sensitiveNames }),
+    hasRepository: async () => hasRepository,
+    plannedChanges: async () => planned,
+    async compareFiles(...pair) {
+      const [one, other] = pair.map(({ id, reads = id }) => reads);
+      if (one === null || other === null) return "unknown";
+      return one === other ? "same" : "other";
+    },
     runsSince: async (since) => runs.filter(({ endedAt }) => endedAt === null || endedAt >= since),
     lastWriteWithoutRun: async (since) => (at(editedAt) > since ? { id: "sv-2", createdBy: "ana" } : undefined),
   };
@@ -213,5 +224,110 @@ describe("a workspace's variable", () => {
     ["is not the reason without an approval", { approved: null, others: declined(engine("16")) }, unapproved],
     ["is applied if no plan was declined", { approved, others: [{}], values: engine("16") }, applies],
     ["is applied if the approval has no record", { others: declined(engine("16")), values: engine("16") }, applies],
+  ]);
+});
+
+describe("the reviewed merge of a dependency", () => {
+  const change = (action, attribute = "input", address = "a.b") => ({ address, action, values: [[attribute, "1"]] });
+  const plan = (...changes) => ({ version: 3, root: { isUnfinished: false, changes } });
+  const update = change("update");
+  const merge = { ...dependent, planned: plan(update) };
+  const afterEdit = (planned) => ({ ...dependent, planned, editedAt: 20 });
+  const refresh = { ...ofOtherFiles, mode: "refresh-only" };
+  const declined = { ...unapplied, status: "discarded", digests: engine("16") };
+  table([
+    ["updates after an edit of the state", afterEdit(plan(update)), applies],
+    ["changes outputs after one", afterEdit(plan(update, change("create", "value", "output.a"))), applies],
+    ...["create", "delete", "delete-then-create", "forget", "invoke", "delete-deposed"].map((action) => [
+      `waits to ${action} after one`,
+      afterEdit(plan(update, change(action))),
+      edited,
+    ]),
+    ["waits to move after one", afterEdit(plan(change("no-op", "(moved from)"))), edited],
+    [
+      "waits to move and update after one",
+      afterEdit(plan({ ...update, values: [...update.values, ["(moved from)", "a.c"]] })),
+      edited,
+    ],
+    ["waits to import and update after one", afterEdit(plan(change("update", "(imported from).id"))), edited],
+    ["waits if it needs another round", afterEdit({ version: 3, root: { isUnfinished: true, changes: [] } }), edited],
+    ["waits if an earlier release has stored its plan", afterEdit({ version: 2 }), edited],
+    ["excuses no trigger", { planned: plan(update), editedAt: 20 }, edited],
+    ["updates after refreshes", { ...merge, others: [refresh, refresh] }, applies],
+    ["updates after a refresh that followed a failure", { ...merge, approved: failed, others: [refresh] }, applies],
+    [
+      "waits to create after a refresh",
+      { ...merge, planned: plan(change("create")), others: [refresh] },
+      appliedOthers,
+    ],
+    ["waits after a destroy", { ...merge, editedAt: 40, others: [destroy, refresh] }, destroyed],
+    ["waits after a targeted apply", { ...merge, others: [ofOtherFiles, refresh] }, appliedOthers],
+    ["waits after a canceled apply", { ...merge, others: [{ status: "canceled" }] }, stopped],
+    ["waits after a failure and a plan", { ...merge, approved: failed, others: [planOfOtherFiles] }, reverted("run-1")],
+    [
+      "waits with a declined value",
+      { ...merge, approved: { digests: engine("15") }, others: [declined], values: engine("16") },
+      waits("run-1 was declined"),
+    ],
+  ]);
+});
+
+describe("after a key is rotated, a declined plan", () => {
+  const values = { "env KEY": ["2"] };
+  const after = (plan, more) => ({
+    approved: { digests: { "env KEY": ["1"] } },
+    others: [{ ...unapplied, status: "discarded", digests: values, ...plan }],
+    values,
+    sensitiveNames: ["env KEY"],
+    ...more,
+  });
+  const wasDeclined = waits("run-1 was declined after a change of KEY");
+  const withStaged = { run: { follows: "staged", configuration: staged } };
+  table([
+    ["of other files is no objection", after(ofOtherFiles), applies],
+    ["of a commit with other files is none", after({ configuration: commit }), applies],
+    ["of the approved files is one", after({}), wasDeclined],
+    ["of the approved files with other values is one", after({ variables: size("2") }), wasDeclined],
+    ["with an edit of another root is one", after(ofOtherRoot), wasDeclined],
+    ["of a commit for another root is one", after({ configuration: { ...commit, reads: "cv-approved" } }), wasDeclined],
+    ["whose archive is gone is one", after(ofDeletedFiles), wasDeclined],
+    ["whose configuration is gone is one", after({ configuration: undefined }), wasDeclined],
+    ["of other files than the staged ones is none", after(ofOtherFiles, withStaged), applies],
+    [
+      "of the staged files is one",
+      after({ configuration: { ...otherFiles, reads: staged.id } }, withStaged),
+      wasDeclined,
+    ],
+    ["of the files that a review has approved since is none", after({ configuration: commit }, dependent), applies],
+  ]);
+});
+
+describe("in a workspace with a repository, after a failed apply,", () => {
+  const after = (plan) => ({ hasRepository: true, approved: failed, others: [{ ...planOfOtherFiles, ...plan }] });
+  table([
+    ["an uploaded plan is no decision", after({}), applies],
+    ["an uploaded plan of a destroy is none", after(destroy), applies],
+    ["a plan of another commit is one", after({ configuration: commit }), reverted("run-1")],
+    ["a plan whose configuration is gone is one", after({ configuration: undefined }), reverted("run-1")],
+  ]);
+});
+
+describe("an upload that differs only in another root", () => {
+  const refresh = { mode: "refresh-only" };
+  const ofSameCommit = { configuration: { ...commit, reads: "cv-approved" } };
+  table([
+    ["may be refreshed", { others: [{ ...refresh, ...ofOtherRoot }] }, applies],
+    ["may be applied with a target", { run: ofOtherRoot, others: [ofOtherRoot] }, applies],
+    [
+      "may be planned after a failure",
+      { approved: failed, others: [{ ...planOfOtherFiles, ...ofOtherRoot }] },
+      applies,
+    ],
+    ["differs with other values", { others: [{ ...ofOtherRoot, variables: size("2") }] }, appliedOthers],
+    ["differs once its archive is gone", { others: [ofDeletedFiles] }, appliedOthers],
+    ["needs no archive if its digest is the same", { approved: ofDeletedFiles, run: ofDeletedFiles }, applies],
+    ["counts as approved if its apply was stopped", { others: [{ ...ofOtherRoot, status: "canceled" }] }, stopped],
+    ["is not the same as a commit", { others: [ofSameCommit] }, appliedOthers],
+    ["is not the same as an approved commit", { approved: ofSameCommit, run: ofOtherRoot }, unapproved],
   ]);
 });

@@ -1,9 +1,11 @@
+import type { StoredChanges } from "@landform/ci";
 import type { GroupMember } from "../../store/run-groups.js";
 import type { RunChange } from "../change-run.js";
 import { isStartedByCommit } from "../status.js";
 import type { HistoryQueries } from "./history-queries.js";
 import { readHistory } from "./read-history.js";
-import { objectionToUnattendedApply, objectionToUpload } from "./rule.js";
+import { objectionToUnattendedApply, objectionToUpload, withoutStateEdits } from "./rule.js";
+import type { RunInputs } from "./standing-inputs.js";
 
 export interface MissingApproval {
   readonly reason: string;
@@ -11,7 +13,10 @@ export interface MissingApproval {
   readonly yieldsToNewer: boolean;
 }
 
-/** Why the inputs of a run need a person although it has auto-apply. Undefined if they do not. */
+/**
+ * Why the inputs of a run need a person although it has auto-apply. Undefined if they do not. The plan of a merge must have
+ * passed `unreviewedChanges`.
+ */
 export async function missingApproval(
   change: Pick<RunChange, "workspace" | "run">,
   member: GroupMember | undefined,
@@ -30,7 +35,29 @@ export async function missingApproval(
     const reason = objectionToUpload(inputs.configuration);
     return reason === undefined ? undefined : { reason, yieldsToNewer: false };
   }
-  const history = await readHistory(change, inputs, queries);
-  const reason = objectionToUnattendedApply(followsCommit ? { ...history, hasApprovedInputs: true } : history);
+  const reason = followsCommit
+    ? await objectionToDependentMerge(change, inputs, queries)
+    : objectionToUnattendedApply(await readHistory(change, inputs, queries));
   return reason === undefined ? undefined : { reason, yieldsToNewer: true };
+}
+
+/** The rule for a reviewed plan of a commit that changes only what the workspace depends on. */
+export async function objectionToDependentMerge(
+  change: Pick<RunChange, "workspace" | "run">,
+  inputs: RunInputs,
+  queries: HistoryQueries,
+): Promise<string | undefined> {
+  const history = { ...(await readHistory(change, inputs, queries)), hasApprovedInputs: true };
+  return objectionToUnattendedApply(onlyUpdates(await queries.plannedChanges()) ? withoutStateEdits(history) : history);
+}
+
+/** False for a plan that leaves work to a later round, because the rule does not judge that round. Outputs are no objects. */
+function onlyUpdates(planned: StoredChanges | undefined): boolean {
+  if (planned?.version !== 3 || planned.root.isUnfinished) return false;
+  const isMoveOrImport = (attribute: string): boolean => /^\((?:moved|imported) from\)/.test(attribute);
+  return planned.root.changes.every(
+    ({ address, action, values }) =>
+      address.startsWith("output.") ||
+      (action === "update" && !values.some(([attribute]) => isMoveOrImport(attribute))),
+  );
 }

@@ -1,9 +1,10 @@
+import type { Configuration } from "../../store/configurations.js";
 import type { PastRun } from "../../store/history.js";
 import type { Run } from "../../store/runs.js";
 import type { RunChange } from "../change-run.js";
 import type { HistoryQueries } from "./history-queries.js";
-import type { Apply, History, Plan } from "./rule.js";
-import { areSameInputs, haveSameValues, type RunInputs } from "./standing-inputs.js";
+import type { Apply, DeclinedPlan, History, Plan } from "./rule.js";
+import { haveSameFiles, haveSameValues, type RunInputs } from "./standing-inputs.js";
 
 /** Collect what the rule needs to know about a run with these inputs. */
 export async function readHistory(
@@ -21,9 +22,11 @@ export async function readHistory(
   const since = arrival ?? (approvedRun && (await timeOfApproval(approvedRun, queries)));
   const describe = async (other: PastRun): Promise<Plan> => {
     const own = await queries.inputsOfRun(other);
-    const isApplied = own !== undefined && areSameInputs(own, applied);
+    const isApplied = await areEquivalent(own, applied, queries);
     const hasApprovedInputs =
-      arrival === undefined ? isApplied : areSameInputs(inputs, own) || (isApplied && !isDecidedAfter(other, arrival));
+      arrival === undefined
+        ? isApplied
+        : (await areEquivalent(own, inputs, queries)) || (isApplied && !isDecidedAfter(other, arrival));
     return { runId: other.id, mode: other.options.mode, hasApprovedInputs };
   };
   const later = past.filter(({ id, endedAt }) => id !== run.id && !(arrival && endedAt && endedAt < arrival));
@@ -34,21 +37,62 @@ export async function readHistory(
   const failure = [isStaged ? undefined : approvedRun, applyRuns.at(-1)].find((each) => each?.status === "errored");
   const plansSinceFailure: Plan[] = [];
   for (const other of later)
-    if (failure?.endedAt && isPlanOfPersonAfter(other, failure.endedAt)) plansSinceFailure.push(await describe(other));
+    if (
+      failure?.endedAt &&
+      isPlanOfPersonAfter(other, failure.endedAt) &&
+      !(await isUploadBesideRepository(other, queries))
+    )
+      plansSinceFailure.push(await describe(other));
+  const approvedFiles = [applied?.configuration, ...(isStaged ? [configuration] : [])];
+  const declinedPlans: DeclinedPlan[] = [];
+  for (const other of past) {
+    if (other.variableDigests === null || other.id === approvedRun?.id) continue;
+    const hasOtherFiles = await differsFromAll(other, approvedFiles, queries);
+    declinedPlans.push({ runId: other.id, values: other.variableDigests.digests, hasOtherFiles });
+  }
   return {
     configuration,
     hasApprovedInputs: isStaged
       ? haveSameValues(inputs.variables, applied?.variables ?? [])
-      : areSameInputs(inputs, applied),
+      : await areEquivalent(inputs, applied, queries),
     write: since && (await queries.lastWriteWithoutRun(since)),
     applies,
     plansSinceFailure,
     approvedValues: past.find(({ id }) => id === approvedRun?.id)?.variableDigests?.digests,
-    declinedPlans: past.flatMap(({ id, variableDigests }) =>
-      variableDigests === null || id === approvedRun?.id ? [] : { runId: id, values: variableDigests.digests },
-    ),
-    values: (await queries.digestsOfVariables(run.id)) ?? {},
+    declinedPlans,
+    ...(await queries.variables()),
   };
+}
+
+/** With a working directory, an upload has the whole repository. Two uploads are the same if no differing file affects the workspace. */
+async function areEquivalent(
+  one: RunInputs | undefined,
+  other: RunInputs | undefined,
+  queries: HistoryQueries,
+): Promise<boolean> {
+  if (one === undefined || other === undefined || !haveSameValues(one.variables, other.variables)) return false;
+  if (haveSameFiles(one.configuration, other.configuration)) return true;
+  const areUploads = one.configuration.ingress === null && other.configuration.ingress === null;
+  return areUploads && (await queries.compareFiles(one.configuration, other.configuration)) === "same";
+}
+
+/** Other files excuse a variable, so this needs evidence: neither a missing archive nor a commit for another root is any. */
+async function differsFromAll(
+  run: PastRun,
+  configurations: readonly (Configuration | undefined)[],
+  queries: HistoryQueries,
+): Promise<boolean> {
+  const own = (await queries.inputsOfRun(run))?.configuration;
+  for (const other of configurations) {
+    if (own === undefined || other === undefined || haveSameFiles(own, other)) return false;
+    if ((await queries.compareFiles(own, other)) !== "other") return false;
+  }
+  return true;
+}
+
+/** Whether the run has planned an upload in a workspace with a repository. That decides nothing: a revert arrives as a commit. */
+async function isUploadBesideRepository(run: PastRun, queries: HistoryQueries): Promise<boolean> {
+  return (await queries.inputsOfRun(run))?.configuration.ingress === null && queries.hasRepository();
 }
 
 /** By the database's clock, which also dates the state's versions. */

@@ -17,6 +17,7 @@ const untouched = {
   approvedValues: engine("15"),
   declinedPlans: [],
   values: engine("15"),
+  sensitiveNames: [],
 };
 
 it.each([
@@ -114,4 +115,34 @@ it.each([
   ["its commit was declined", { configuration: commit("declined") }, "Nobody has approved the commit abcdef0."],
 ])("a run waits if %s", (_, differences, want) => {
   expect(objectionToUnattendedApply({ ...untouched, ...differences })).toBe(want);
+});
+
+it.each([
+  { name: "env KEY", isSensitive: true, hasOtherFiles: true, waits: false },
+  { name: "env KEY", isDeleted: true, hasOtherFiles: true, waits: false },
+  { name: "env KEY", isSensitive: true, hasOtherFiles: false, waits: true },
+  { name: "env KEY", isDeleted: true, hasOtherFiles: false, waits: true },
+  { name: "env REGION", hasOtherFiles: true, waits: true },
+  { name: "env TF_VAR_key", isSensitive: true, hasOtherFiles: true, waits: true },
+  { name: "env TF_VAR_key", isDeleted: true, hasOtherFiles: true, waits: true },
+  { name: "terraform key", isSensitive: true, hasOtherFiles: true, waits: true },
+  { name: "terraform key", isDeleted: true, hasOtherFiles: true, waits: true },
+])("a declined plan with %j", ({ name, isSensitive, isDeleted, hasOtherFiles, waits }) => {
+  const values = isDeleted ? {} : { [name]: ["2"] };
+  const reason = objectionToUnattendedApply({
+    ...untouched,
+    approvedValues: { [name]: ["1"] },
+    declinedPlans: [{ runId: "run-2", values, hasOtherFiles }],
+    values,
+    sensitiveNames: isSensitive ? [name] : [],
+  });
+  expect(reason).toBe(waits ? declinedEngine.replace("engine", name.split(" ")[1]) : undefined);
+});
+
+it("a rotated key does not excuse a region that was declined with it", () => {
+  const values = { ...engine("15"), "env KEY": ["2"], "env REGION": ["2"] };
+  const declinedPlans = [{ runId: "run-2", values, hasOtherFiles: true }];
+  expect(objectionToUnattendedApply({ ...untouched, values, declinedPlans, sensitiveNames: ["env KEY"] })).toBe(
+    declinedEngine.replace("engine", "REGION"),
+  );
 });

@@ -16,9 +16,11 @@ export interface History {
   readonly plansSinceFailure: readonly Plan[];
   /** Undefined if the approval has no record of the workspace's variables. */
   readonly approvedValues: Values | undefined;
-  readonly declinedPlans: readonly { readonly runId: string; readonly values: Values }[];
+  readonly declinedPlans: readonly DeclinedPlan[];
   /** The workspace's variables in this run. */
   readonly values: Values;
+  /** The keys of `values` whose variables are sensitive. */
+  readonly sensitiveNames: readonly string[];
 }
 
 export interface Plan {
@@ -31,6 +33,13 @@ export interface Apply extends Plan {
   readonly hasWritten: boolean;
   /** Somebody has canceled it, or has discarded it as a later round. */
   readonly wasStopped: boolean;
+}
+
+export interface DeclinedPlan {
+  readonly runId: string;
+  readonly values: Values;
+  /** Its files are known to differ from the approved ones. */
+  readonly hasOtherFiles: boolean;
 }
 
 /** By a variable's category and name. Two values are equal if they share a digest. */
@@ -58,6 +67,18 @@ export function objectionToUnattendedApply(history: History): string | undefined
   );
 }
 
+/** The history for a reviewed plan that only updates objects in place, which cannot undo an import, a move or a removal. */
+export function withoutStateEdits(history: History): History {
+  const refreshes = history.applies.filter(({ mode }) => mode === "refresh-only");
+  const isKept = (plan: Plan): boolean => !refreshes.some(({ runId }) => runId === plan.runId);
+  return {
+    ...history,
+    write: undefined,
+    applies: history.applies.filter(isKept),
+    plansSinceFailure: history.plansSinceFailure.filter(isKept),
+  };
+}
+
 /** Why an upload needs an approver, whoever starts its run. Undefined for a commit. */
 export function objectionToUpload({ id, ingress, trust, uploadedBy }: History["configuration"]): string | undefined {
   if (ingress !== null) return undefined;
@@ -73,13 +94,19 @@ function objectionToUnapproved({ id, ingress }: History["configuration"]): strin
 }
 
 /** A variable that has been deleted counts as one with a new value. */
-function objectionToValues({ values, approvedValues, declinedPlans }: History): string | undefined {
+function objectionToValues({ values, sensitiveNames, approvedValues, declinedPlans }: History): string | undefined {
   if (approvedValues === undefined) return undefined;
   const isAsIn = (other: Values, name: string): boolean =>
     values[name]?.some((digest) => other[name]?.includes(digest)) ?? other[name] === undefined;
   const changed = Object.keys({ ...approvedValues, ...values }).filter((name) => !isAsIn(approvedValues, name));
+  const isCredential = (name: string): boolean =>
+    name.startsWith("env ") &&
+    !name.startsWith("env TF_VAR_") &&
+    (sensitiveNames.includes(name) || values[name] === undefined);
   for (const declined of declinedPlans.toReversed()) {
-    const keys = changed.filter((name) => isAsIn(declined.values, name)).map((name) => name.replace(/^\w+ /, ""));
+    // Whoever declines an edit of the files has not declined a key that was rotated before it.
+    const blamed = declined.hasOtherFiles ? changed.filter((name) => !isCredential(name)) : changed;
+    const keys = blamed.filter((name) => isAsIn(declined.values, name)).map((name) => name.replace(/^\w+ /, ""));
     if (keys.length > 0)
       return `${declined.runId} was declined after a change of ${keys.sort().join(", ")}, and this plan has the same change.`;
   }

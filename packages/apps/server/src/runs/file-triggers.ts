@@ -1,5 +1,6 @@
 import path from "node:path";
 import { type FileIndex, isConfigurationFile, outsideReadPattern, pathAndParents, versionFilesOf } from "@landform/ci";
+import { parseShape, shape } from "@landform/diagnostics";
 import { matchesGlob } from "@landform/system";
 import { settingOf } from "../store/workspace-settings.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -27,6 +28,23 @@ export function triggersOf(workspace: Pick<Workspace, "notes" | "workingDirector
     "trigger-patterns": settingOf(workspace, "trigger-patterns") ?? [],
     directory: normalizeRepositoryPath(workspace.workingDirectory),
   };
+}
+
+/** The workspace without its trigger patterns and prefixes. */
+export function withoutFilter<T extends Pick<Workspace, "notes">>(workspace: T): T {
+  return { ...workspace, notes: { ...workspace.notes, "trigger-patterns": [], "trigger-prefixes": [] } };
+}
+
+/** Whether a run's artifact `reach` shows that its remote modules read no file outside of the present working directory. */
+export function showsDownloadsInside(
+  { workingDirectory }: Pick<Workspace, "workingDirectory">,
+  reach: Buffer | undefined,
+): boolean {
+  const expected = shape.object({
+    workingDirectory: shape.oneOf(workingDirectory),
+    downloadsMayLeave: shape.oneOf(false),
+  });
+  return parseShape(reach?.toString() ?? "", expected) !== undefined;
 }
 
 export interface Change {
