@@ -512,13 +512,9 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       await server.settled(waiting);
       await open(waiting);
       await admin.untilShown("#files", "3 files differ");
-      expect(await admin.tab.texts("#files tbody tr")).toEqual([
-        "<img src=x>Added",
-        "main.tfChanged",
-        "old.txtRemoved",
-      ]);
+      expect(await admin.shown("#files .entry")).toBe("main.tf Changed +1 <img src=x> Added old.txt Removed");
       expect(await admin.shown("h1")).toBe(`${message} Needs approval`);
-      expect(await admin.tab.texts("h1 a, #files a")).toEqual([approved, state, "run by admin"]);
+      expect(await admin.tab.texts("h1 a")).toEqual([approved, state]);
       await admin.follow(`h1 a:text-is('${state}')`);
       expect(await admin.shown("form")).toContain("Changes in serial");
     });

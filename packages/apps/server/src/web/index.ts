@@ -15,6 +15,7 @@ import { policyPage } from "./policy-page.js";
 import { poolPages } from "./pool-pages.js";
 import { projectPages } from "./project-pages.js";
 import { repositoryPage } from "./repository-pages.js";
+import { changeStyles } from "./run-inputs/change-styles.js";
 import { runListPage } from "./run-list-page.js";
 import { runPages } from "./run-pages.js";
 import { settingsPages } from "./settings-pages.js";
@@ -37,7 +38,10 @@ export const openPages: readonly Route<IncomingRequest>[] = [
   ...singleSignOnPages,
   loginTokenRoute,
   { endpoint: "GET /", answer: ({ http }) => http.redirect("/app") },
-  { endpoint: "GET /assets/style.css", answer: ({ http }) => http.body(styles, 200, { "Content-Type": "text/css" }) },
+  {
+    endpoint: "GET /assets/style.css",
+    answer: ({ http }) => http.body(styles + changeStyles, 200, { "Content-Type": "text/css" }),
+  },
   {
     endpoint: "GET /assets/script.js",
     answer: ({ http }) =>

@@ -35,6 +35,7 @@ import { roundList } from "./round-list.js";
 import { runFacts } from "./run-facts.js";
 import { changedFilesPage } from "./run-inputs/changed-files-page.js";
 import { inputsOfPage } from "./run-inputs/inputs-section.js";
+import { stateWritesPage } from "./run-inputs/state-writes-page.js";
 import { loadWording, type Wording } from "./wording.js";
 import { fixDriftButton, type RunPageRequest } from "./workspace-frame.js";
 
@@ -47,6 +48,7 @@ const planPolicy =
 export const runPages: readonly Route[] = [
   route(`GET ${base}`, "read", inRun, showRun),
   changedFilesPage,
+  stateWritesPage,
   route(`GET ${base}/plan`, "read", inRun, (request) => {
     request.http.header("Content-Security-Policy", planPolicy);
     return sendArtifact(request, "html", "text/html; charset=utf-8");
@@ -108,6 +110,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${losses.map(({ summary, detail }) => html`<pre class="notice attention">${summary}\n\n${detail}</pre>`)}
     ${await progressSection(database, run)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
+    ${inputs.changes}
     ${showsPlan && plan}
     ${hasStartedApply && status === "planned" && log("apply", "Apply log", false)}
     ${log("plan", "Plan log", !showsPlan)}

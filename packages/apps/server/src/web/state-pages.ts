@@ -1,32 +1,20 @@
 import { html } from "hono/html";
 import { sendState } from "../api/state-routes.js";
-import type { Store } from "../database/database.js";
-import { secretsIn } from "../environment/variable-secrets.js";
 import { inStateVersion, inWorkspace } from "../http/finders.js";
 import { pageRequest } from "../http/input.js";
 import { matchesSearch, notFound, type Route, route } from "../http/route.js";
-import { effectiveVariables } from "../runs/effective-variables.js";
 import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
-import { dependenciesOf } from "../store/dependencies.js";
 import type { Page } from "../store/pages.js";
 import { findRuns } from "../store/runs.js";
-import { secretsAt } from "../store/secret-spans.js";
-import { outputsOfState } from "../store/state-file.js";
-import {
-  findStateVersion,
-  listStateVersions,
-  readState,
-  type StateVersion,
-  versionBefore,
-} from "../store/state-versions.js";
-import { readMarks } from "../store/stored-marks.js";
-import type { Workspace } from "../store/workspaces.js";
+import { findStateVersion, listStateVersions, type StateVersion, versionBefore } from "../store/state-versions.js";
 import { apiForm, type Choice, fixedLink, select } from "./api-forms.js";
 import { workspacePath } from "./describe.js";
 import { ago, badge, type Html, pager, table } from "./layout.js";
-import { noContents, readContents, type StateContents } from "./state/read-state.js";
-import { type EntryChange, type ShownValue, StateViewer, type ValueChange } from "./state/show-values.js";
+import { changeBadges, taintBadges } from "./state/change-badges.js";
+import { noContents, type StateContents } from "./state/read-state.js";
+import type { EntryChange, ShownValue, StateViewer, ValueChange } from "./state/show-values.js";
+import { changesBetween, viewVersions } from "./state/view-versions.js";
 import { loadWording, triggerMessagesOf } from "./wording.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
@@ -62,37 +50,15 @@ export const statePages: readonly Route[] = [
 
 /** `show` gets the versions with the given IDs, and then the current one. An undefined ID stands for an empty state. */
 async function viewStates(
-  { database, workspace }: WorkspacePageRequest,
+  request: WorkspacePageRequest,
   ids: readonly (string | undefined)[],
   show: (viewer: StateViewer, ...versions: StateContents[]) => Html,
 ): Promise<Html> {
-  const all = [...ids, workspace.stateVersionId];
-  const byId = new Map<unknown, StateContents | undefined>();
-  const secrets = await presentSecrets(database, workspace);
-  for (const id of new Set(all)) {
-    const [version, content] = await Promise.all([
-      findStateVersion(database, id ?? null),
-      readState(database, id ?? null),
-    ]);
-    byId.set(id, content === undefined ? noContents : readContents(content));
-    if (version && content) secrets.push(...secretsAt(content, version.secretSpans));
-  }
-  if ((ids.length > 0 ? ids : all).some((id) => byId.get(id) === undefined))
+  const all = [...ids, request.workspace.stateVersionId];
+  const { viewer, contents } = await viewVersions(request, ids);
+  if ((ids.length > 0 ? ids : all).some((id) => contents.get(id) === undefined))
     return html`<p class="empty">The server cannot read this state, because it is encrypted or has an old format.</p>`;
-  const versions = all.map((id) => byId.get(id) ?? noContents);
-  return show(new StateViewer(versions, await readMarks(database, workspace.id), secrets), ...versions);
-}
-
-/** The sensitive values that reach a configuration without a mark: variables, and the outputs of the states that it reads. */
-async function presentSecrets(store: Store, workspace: Workspace): Promise<unknown[]> {
-  const variables = (await effectiveVariables(store, workspace)).filter(({ isSensitive }) => isSensitive);
-  const secrets: unknown[] = variables.flatMap(secretsIn);
-  for (const { stateVersionId } of await dependenciesOf(store, workspace)) {
-    const content = await readState(store, stateVersionId);
-    const outputs = content === undefined ? [] : Object.values(outputsOfState(content));
-    secrets.push(...outputs.filter(({ sensitive }) => sensitive).map(({ value }) => value));
-  }
-  return secrets;
+  return show(viewer, ...all.map((id) => contents.get(id) ?? noContents));
 }
 
 function pageOf<Item>(request: WorkspacePageRequest, all: readonly Item[]): Page<Item> {
@@ -139,10 +105,7 @@ async function showChanges(request: VersionPageRequest): Promise<Response> {
     .filter(({ id }) => id !== version.id)
     .map(({ id, serial, createdAt }): Choice => [id, `Serial ${serial} of ${createdAt.toISOString().slice(0, 10)}`]);
   const changes = await viewStates(request, [from?.id, version.id], (viewer, before, after) => {
-    const outputs = viewer
-      .changes("outputs", before, after)
-      .map((each) => ({ ...each, address: `output.${each.address}` }));
-    const all = [...viewer.changes("objects", before, after), ...outputs];
+    const all = changesBetween(viewer, before, after);
     if (all.length === 0) return html`<p class="empty">The two versions have the same objects and outputs.</p>`;
     const page = pageOf(request, all);
     return html`<div class="entries">${page.items.map((change) => changeEntry(change, viewer))}</div>${pager(request, page)}${oldStateNote(viewer)}`;
@@ -162,20 +125,12 @@ async function earlierVersion({ database, http, version }: VersionPageRequest): 
   return chosen;
 }
 
-const actionBadges = {
-  added: badge("good", "Added"),
-  changed: badge("attention", "Changed"),
-  removed: badge("bad", "Removed"),
-};
-
-const taintBadges = { tainted: badge("bad", "Tainted"), untainted: badge("good", "No longer tainted") };
-
 function changeEntry({ address, action, taint, values }: EntryChange, viewer: StateViewer): Html {
   const rows = values().map(
     (change) => html`<dt>${change.path || "value"}</dt><dd>${valueChange(change, viewer)}</dd>`,
   );
   const isOpen = action === "changed" || rows.length === 1;
-  return html`<details ${isOpen && "open"}><summary>${actionBadges[action]} <code>${address}</code> ${taint && taintBadges[taint]}</summary>
+  return html`<details ${isOpen && "open"}><summary>${changeBadges[action]} <code>${address}</code> ${taint && taintBadges[taint]}</summary>
     ${rows.length > 0 && html`<dl>${rows}</dl>`}</details>`;
 }
 

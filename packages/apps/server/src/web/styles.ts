@@ -85,7 +85,6 @@ td .row.end { flex-wrap: nowrap; }
 #progress:has(table) { margin-bottom: 12px; }
 #progress .scroll { max-height: 40vh; margin-top: 8px; }
 #inputs p { margin: 0 0 8px; }
-#files .scroll { max-height: 40vh; margin-bottom: 12px; }
 .progress { display: flex; gap: 12px; align-items: center; white-space: nowrap; }
 progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; border: 0; border-radius: 3px; background: var(--line); }
 ::-webkit-progress-bar { background: none; }

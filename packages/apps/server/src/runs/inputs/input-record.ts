@@ -3,6 +3,7 @@ import type { Store } from "../../database/database.js";
 import { type VariableWinner, variableSourceKinds } from "../../job/protocol.js";
 import { readArtifact, saveArtifact, sealArtifact } from "../../store/run-artifacts.js";
 import type { Variable } from "../../store/variables.js";
+import type { VariableChange } from "./changed-variables.js";
 
 /** The artifact `inputs`: what the workspace had when the run's turn came. Unlike the run's variables, it outlasts the run. */
 export interface InputRecord {
@@ -13,6 +14,8 @@ export interface InputRecord {
   readonly variables: readonly VariableName[];
   /** One for each of the run's `-var` values. */
   readonly overrides: readonly Override[];
+  /** Since the approval. Undefined if that has no record of its variables, and for a run of 0.9. */
+  readonly changedVariables?: readonly VariableChange[] | undefined;
 }
 
 export interface ApprovedFiles {

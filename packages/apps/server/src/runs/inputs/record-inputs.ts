@@ -8,6 +8,7 @@ import type { Variable } from "../../store/variables.js";
 import type { RunChange } from "../change-run.js";
 import type { EffectiveVariable } from "../effective-variables.js";
 import { identityOf, variablesOfRun } from "../frozen-variables.js";
+import { changedVariables } from "./changed-variables.js";
 import { type InputRecord, type Override, readInputRecord, saveInputRecord, variableFor } from "./input-record.js";
 
 /** Record the inputs of a run whose turn has come. Its log reports the stored values that hide a newer variable. */
@@ -20,6 +21,7 @@ export async function recordInputs(change: RunChange): Promise<void> {
     approved: approvedRun ? { runId: approvedRun.id, configurationId: approvedRun.configurationId } : null,
     variables: frozen.map(({ category, key, setId }) => ({ category, key, setId })),
     overrides: await overridesOf(change, frozen),
+    changedVariables: approvedRun && (await changedVariables(transaction, run.id, approvedRun.id)),
   };
   await saveInputRecord(transaction, run.id, record);
   const warning = hiddenVariablesWarning(record);
