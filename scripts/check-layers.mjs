@@ -20,15 +20,16 @@ const packages = new Map(
 );
 
 /**
- * The server reaches the engine only through the library. It takes the masker from `plan`, and only parsers from `addrs`,
- * `hcl` and `typescript-loader`, to refuse bad input when it is saved. Its provider cache reads lock files with `installer`.
- * The others are the edges.
+ * The server reaches the engine only through the library. It takes the masker from `plan`, the scanner for secrets from `lint`,
+ * and only parsers from `addrs`, `hcl` and `typescript-loader`, to refuse bad input when it is saved.
+ * Its provider cache reads lock files with `installer`. The others are the edges.
  */
 const serverImports = new Set([
   "landform",
   "forge",
   "ci",
   "plan",
+  "lint",
   "addrs",
   "hcl",
   "typescript-loader",
