@@ -85,7 +85,7 @@ resource "a_b" "c" {
   "a module call": {
     ...mapped(output, (text) => text.replace("‸§", "a")),
     "main.tf": `${call("‸§")}«${moved("module.old", "module.new")}»${moved("a_b.c", "module.§.a_b.c")}removed {\n  from = module.§.a_b.d\n}\n`,
-    "landform.hcl": `lifecycle "module.§.*" {}\n`,
+    "landform.hcl": `lifecycle "module.§.*" {}\nlifecycle "a_b.x" {\n  rollout      = 1\n  rollout_with = ["module.§[*].a_b.c"]\n}\n`,
   },
   "a resource in JSON": {
     "main.tf.json": `{"resource": {"a_b": {"‸§": {}}}}`,

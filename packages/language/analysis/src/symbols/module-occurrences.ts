@@ -1,4 +1,5 @@
 import { type ModuleNode, moduleCallSchema } from "@landform/config";
+import type { SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
 import type { SourceFile } from "../source-file.js";
 import { argumentOf, blocksOf, constantText } from "../syntax.js";
@@ -79,14 +80,19 @@ export function occurrencesInRules({ body, source }: SourceFile, node: ModuleNod
   const reader = new FileReader(node, source, reportInto(found, source));
   for (const { labels, labelRanges, body: rule } of blocksOf(body, "lifecycle", 1)) {
     for (const { expression } of membersOf(rule)) reader.value(expression, none, false);
-    // Keys become literals of the same length, so that the pattern parses as an address.
-    const plain = (labels[0] ?? "").replace(
-      /\[[^\]]*\]/g,
-      (key) => `[${"0".repeat(new TextEncoder().encode(key).length - 2)}]`,
-    );
-    const value = plain.replace(/\.?[^.]*\*.*$/, "");
-    for (const range of labelRanges)
-      reader.address({ kind: "json", json: { kind: "string", value, range }, range }, "address");
+    for (const range of labelRanges) readPattern(reader, labels[0] ?? "", range);
+    const siblings = argumentOf(rule, "rollout_with");
+    for (const element of siblings?.kind === "tuple" ? siblings.elements : []) {
+      const text = element.kind === "template" && element.parts.length === 1 ? constantText(element) : undefined;
+      if (text !== undefined) readPattern(reader, text, element.range);
+    }
   }
   return found;
+}
+
+function readPattern(reader: FileReader, text: string, range: SourceRange): void {
+  // Keys become literals of the same length, so that the pattern parses as an address.
+  const plain = text.replace(/\[[^\]]*\]/g, (key) => `[${"0".repeat(new TextEncoder().encode(key).length - 2)}]`);
+  const value = plain.replace(/\.?[^.]*\*.*$/, "");
+  reader.address({ kind: "json", json: { kind: "string", value, range }, range }, "address");
 }

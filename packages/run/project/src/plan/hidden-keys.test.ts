@@ -37,6 +37,7 @@ describe("an event", () => {
     { address: instance("keyed", key) },
     { address: instance("b", "plain", [{ name: "keyed", key }]) },
     { address: instance("keyed", 0) },
+    { kind: "waveStart", label: "module.keyed", members: [`module.keyed["${key}"]`] },
     { invocation: { address: action("keyed", key) } },
     {
       invocation: {

@@ -36,6 +36,13 @@ describe("operationStatus", () => {
     onEvent({ kind: "provisionFailed", address: a, provisioner: "local-exec" });
     expect(lines()).toEqual(expected);
   });
+
+  it("names the wave that is running", () => {
+    const { onEvent, lines } = operationStatus({ kind: "apply", plan: { changes: [] } }, () => 0);
+    onEvent({ kind: "waveStart", label: "x.a", number: 2, count: 3, members: ["x.a[1]"] });
+    onEvent({ kind: "applyStart", address: addressOf("x.a[1]"), action: "delete" });
+    expect(lines()[1]).toBe("Applying: 0 done, wave 2 of 3 of x.a, 1 running, 0s");
+  });
 });
 
 describe("downloadStatus", () => {
