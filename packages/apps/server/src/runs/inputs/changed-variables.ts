@@ -3,7 +3,7 @@ import { type RunVariables, readRunVariables } from "../../store/runs.js";
 import { readVariableDigests } from "../../store/since-approval.js";
 import type { Values } from "../approved/rule.js";
 import { haveSameValues } from "../approved/standing-inputs.js";
-import { digestsOfVariables } from "../approved/variable-digests.js";
+import { digestsOfVariables, digestVariables, nameOfVariable } from "../approved/variable-digests.js";
 import type { EffectiveVariable } from "../effective-variables.js";
 import { readFrozenVariables } from "../frozen-variables.js";
 
@@ -25,11 +25,10 @@ export async function changedVariables(
   // The approved run may still be applying.
   const approved =
     (await digestsOfVariables(store, approvedRunId)) ?? (await readVariableDigests(store, approvedRunId));
-  const digests = await digestsOfVariables(store, runId);
-  if (approved === undefined || digests === undefined) return undefined;
+  if (approved === undefined) return undefined;
   return [
     ...compareRunValues(await readRunVariables(store, approvedRunId), await readRunVariables(store, runId)),
-    ...compareVariables(approved, digests, variables),
+    ...compareVariables(approved, await digestVariables(store, variables), variables),
   ].sort((a, b) => a.key.localeCompare(b.key, "en"));
 }
 
@@ -50,7 +49,7 @@ function compareVariables(
 ): readonly VariableChange[] {
   const written = variables.flatMap((variable): readonly VariableChange[] => {
     const { category, key } = variable;
-    const [before, after = []] = [approved[`${category} ${key}`], present[`${category} ${key}`]];
+    const [before, after = []] = [approved[nameOfVariable(variable)], present[nameOfVariable(variable)]];
     if (before === undefined) return [{ category, key, kind: "added" }];
     return isUnchanged(variable, before, after) ? [] : [{ category, key, kind: "changed" }];
   });
