@@ -46,7 +46,7 @@ export const folderLayers = {
         "additions/shared-objects",
         "additions/shifts",
       ],
-      ["additions/rounds", "additions/stages"],
+      ["additions/rollouts", "additions/rounds", "additions/stages"],
       ["additions/conditional"],
       ["drawing", "explanation"],
       ["operations"],

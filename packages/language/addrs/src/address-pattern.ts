@@ -25,11 +25,16 @@ export type KeyPattern =
 export type KeyType = "number" | "string" | undefined;
 
 /** Whether `pattern` matches `instance` or a module around it. */
-export function matchesPattern(pattern: AddressPattern, { module, resource, key }: AbsResourceInstance): boolean {
+export function matchesPattern(pattern: AddressPattern, instance: AbsResourceInstance): boolean {
+  return matchedSteps(pattern, instance) > 0;
+}
+
+/** The length of the shortest start of the address that `pattern` matches, or 0. Each module is a step, and so is the resource. */
+export function matchedSteps(pattern: AddressPattern, { module, resource, key }: AbsResourceInstance): number {
   const names = [...module.map(({ name }) => `module.${name}`), formatResource(resource)];
   const keys = [...module.map((step) => step.key), key];
   const known = resultsByBlock(pattern);
-  const match = () => matchesSteps(pattern, names, (wanted, depth) => matchesKey(wanted, keys[depth]));
+  const match = () => countSteps(pattern, names, (wanted, depth) => matchesKey(wanted, keys[depth]));
   if (known === false) return match();
   const block = names.join(".");
   const result = known.get(block) ?? match();
@@ -47,8 +52,8 @@ export function patternCoverage(
   keyTypes: readonly KeyType[],
 ): "all" | "some" | "none" {
   const names = [...module.map((name) => `module.${name}`), formatResource(resource)];
-  if (!matchesSteps(pattern, names, (wanted, depth) => canMatchKey(wanted, keyTypes[depth]))) return "none";
-  return matchesSteps(pattern, names, ({ kind }, depth) => kind === "any" && keyTypes[depth] !== undefined)
+  if (countSteps(pattern, names, (wanted, depth) => canMatchKey(wanted, keyTypes[depth])) === 0) return "none";
+  return countSteps(pattern, names, ({ kind }, depth) => kind === "any" && keyTypes[depth] !== undefined) > 0
     ? "all"
     : "some";
 }
@@ -60,16 +65,16 @@ export function selectsKeys({ tokens }: AddressPattern): boolean {
 
 /** A pattern without brackets has one result for all instances of a block. */
 const resultsByBlock = memoize(
-  ({ tokens }: AddressPattern): Map<string, boolean> | false =>
-    tokens.every((token) => typeof token === "string") && new Map<string, boolean>(),
+  ({ tokens }: AddressPattern): Map<string, number> | false =>
+    tokens.every((token) => typeof token === "string") && new Map<string, number>(),
 );
 
 /** Follows all positions in the pattern at once, so that many stars cause no backtracking. */
-function matchesSteps(
+function countSteps(
   { tokens }: AddressPattern,
   names: readonly string[],
   acceptsKey: (wanted: KeyPattern, depth: number) => boolean,
-): boolean {
+): number {
   const pastStars = (at: readonly number[]) =>
     new Set(at.flatMap((each) => (tokens[each] === "*" ? [each, each + 1] : each)));
   let positions = pastStars([0]);
@@ -78,13 +83,13 @@ function matchesSteps(
       positions = pastStars(
         [...positions].flatMap((at) => (tokens[at] === "*" ? at : tokens[at] === character ? at + 1 : [])),
       );
-      if (positions.size === 0) return false;
+      if (positions.size === 0) return 0;
     }
     const atKey = [...positions].filter((at) => typeof tokens[at] === "object" && acceptsKey(tokens[at], depth));
     positions = pastStars([...positions, ...atKey.map((at) => at + 1)]);
-    if (positions.has(tokens.length)) return true;
+    if (positions.has(tokens.length)) return depth + 1;
   }
-  return false;
+  return 0;
 }
 
 function matchesKey(wanted: KeyPattern, key: InstanceKey): boolean {

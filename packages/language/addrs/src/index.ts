@@ -19,7 +19,14 @@ export {
   type TriggerEvent,
   triggerEvents,
 } from "./action.js";
-export { type AddressPattern, type KeyType, matchesPattern, patternCoverage, selectsKeys } from "./address-pattern.js";
+export {
+  type AddressPattern,
+  type KeyType,
+  matchedSteps,
+  matchesPattern,
+  patternCoverage,
+  selectsKeys,
+} from "./address-pattern.js";
 export type { AddressSource } from "./address-steps.js";
 export { type HostnameError, normaliseHostname } from "./hostname.js";
 export {

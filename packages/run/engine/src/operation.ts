@@ -177,6 +177,8 @@ export interface ApplyRequest {
   readonly onStart?: (state: State) => ApplyJournal | undefined;
   /** Called after each change. `snapshot` copies the current state, so call it sparingly. */
   readonly onState?: (snapshot: () => State) => void;
+  /** Store the state at once, before a wave of a rollout. After an error, the wave does not start. */
+  readonly store?: (snapshot: () => State) => Promise<readonly Diagnostic[]>;
   /** Called before the first change. `standing` can be called at any later time, also if the apply never returns. */
   readonly onWalk?: ((standing: () => ApplyStanding) => void) | undefined;
   /** A planned change is over, whatever came of it. */

@@ -73,7 +73,14 @@ export type {
 export { isForgettingReplace, isReplace } from "./plan.js";
 export { formatPreviousAddress, formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";
-export type { MemberStanding, Rollout, Wave, WaveEvent, WaveMember } from "./rollout.js";
+export {
+  type MemberStanding,
+  memberStandings,
+  type Rollout,
+  type Wave,
+  type WaveEvent,
+  type WaveMember,
+} from "./rollout.js";
 export {
   concealSecrets,
   givenSecret,

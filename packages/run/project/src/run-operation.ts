@@ -255,6 +255,7 @@ async function applyAndSave(
     },
     onWalk: options.onWalk,
     onState: (snapshot) => session.checkpoint(snapshot),
+    store: (snapshot) => session.storeNow(snapshot),
     onChangeEnd: () => session.countChange(),
   };
   const { value: state, diagnostics } = await applyWithPlannedPaths(project, context, planned, async (placed) => {

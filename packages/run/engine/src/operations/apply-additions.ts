@@ -1,7 +1,9 @@
 // Everything that an apply does beyond Terraform's is listed here.
 
+import type { Graph } from "@landform/dag";
 import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
+import type { State } from "@landform/state";
 import { changedFileErrors } from "../additions/changed-files/changed-files.js";
 import { ClosingRead } from "../additions/common/closing-read.js";
 import { applyScheduled } from "../additions/conditional/apply-conditional.js";
@@ -12,6 +14,7 @@ import { settleDoubtedObjects, withDoubtsChecked } from "../additions/doubted-ob
 import { prepareLostObjectsCheck } from "../additions/lost-objects/check-lost-objects.js";
 import { connectHeirs } from "../additions/name-waits/connect-heirs.js";
 import { walkWithRetry } from "../additions/retry/retry-deletions.js";
+import type { RolloutApply, WaveHost } from "../additions/rollouts/apply-rollouts.js";
 import { checkSurvivors, withSuspectsRead } from "../additions/shared-objects/check-survivors.js";
 import { importErrors } from "../additions/stages/guard-imports.js";
 import type { OrderingSteps } from "../graph/apply-graph.js";
@@ -26,9 +29,17 @@ import type { Walk } from "../walk/walk.js";
 
 export { withStageGuard } from "../additions/stages/guard-stage.js";
 
-export function addedOrders({ exact, mayFollowRound }: Plan): OrderingSteps {
-  // After a round, the waits restore an order that one apply would have had.
-  const waitsForNames = exact !== true || mayFollowRound === true;
+export type { RolloutApply };
+
+/** Only a plan with a `rollout` in its rules loads that addition. */
+export async function loadRollouts(plan: Plan, start: State): Promise<RolloutApply | undefined> {
+  if (plan.mode !== "normal" || !plan.lifecycleRules?.some(({ rollout }) => rollout !== undefined)) return undefined;
+  return (await import("../additions/rollouts/apply-rollouts.js")).prepareRollouts(plan, start);
+}
+
+export function addedOrders({ exact, mayFollowRound, rollouts }: Plan): OrderingSteps {
+  // After a round, and between waves, the waits restore an order that one walk would have had.
+  const waitsForNames = exact !== true || mayFollowRound === true || rollouts !== undefined;
   return { connectConditional, ...(waitsForNames && { connectHeirs }) };
 }
 
@@ -53,19 +64,25 @@ export interface ApplyAdditions {
 }
 
 export function createApplyAdditions(
-  { graph, configVertices }: BuiltApplyGraph,
+  built: BuiltApplyGraph,
   run: ApplyRun,
   diags: DiagnosticList,
+  waves?: { readonly rollouts: RolloutApply } & Pick<WaveHost, "store" | "mayGoOn">,
 ): ApplyAdditions {
+  const { graph, configVertices } = built;
   const plain = tolerateUnusedValues((vertex) => applyVertex(vertex, run), graph, run);
   const checked = withDoubtsChecked(withSuspectsRead(plain, run), run);
   const schedule = hasConditionalChanges(run.plan) ? new Schedule(graph, checked, run, diags) : undefined;
   const checkLostObjects = prepareLostObjectsCheck(configVertices, run);
+  const walkPart = (part: Graph<Vertex>, walking: Walk<Vertex>): Promise<void> => {
+    const scheduled = { ...walking, run, holdsVerticesBack: schedule !== undefined };
+    return walkWithRetry(part, { ...scheduled, onRecovery: () => schedule?.recover() }, diags);
+  };
   return {
     execute: schedule === undefined ? checked : (vertex) => applyScheduled(vertex, schedule, run),
     async walk(walking) {
-      const scheduled = { ...walking, run, holdsVerticesBack: schedule !== undefined };
-      await walkWithRetry(graph, { ...scheduled, onRecovery: () => schedule?.recover() }, diags);
+      if (waves === undefined) await walkPart(graph, walking);
+      else await waves.rollouts.walk(walking, { ...waves, built, run, walk: walkPart }, diags);
       await schedule?.close();
     },
     async finish() {

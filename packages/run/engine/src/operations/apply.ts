@@ -30,7 +30,14 @@ import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun, type RunInput } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
-import { addedOrders, addedRefusals, createApplyAdditions, withStageGuard } from "./apply-additions.js";
+import {
+  addedOrders,
+  addedRefusals,
+  createApplyAdditions,
+  loadRollouts,
+  type RolloutApply,
+  withStageGuard,
+} from "./apply-additions.js";
 import { applyDrained, Drain } from "./drain.js";
 import { UncheckedImports } from "./unchecked-imports.js";
 import { UnverifiedResults } from "./unverified-results.js";
@@ -40,10 +47,12 @@ export function apply(context: OperationContext, request: ApplyRequest): Promise
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
     // A doubted object stays in every state that is saved, until a provider with its real settings has missed it too.
-    const start = withDoubtedObjects(request.plan);
+    const prior = withDoubtedObjects(request.plan);
+    const rollouts = await loadRollouts(request.plan, prior);
+    const start = rollouts?.start ?? prior;
     const working = new WorkingState(start);
     restoreUnstorableOutputs(working, request.plan);
-    await applyTo(working, { context, request, providers, start }, diags);
+    await applyTo(working, { context, request, providers, start, rollouts }, diags);
     return { state: working.snapshot(), diagnostics: diags.items };
   });
 }
@@ -54,10 +63,11 @@ interface Applying {
   readonly providers: ProviderInstances;
   /** The state before the first change. */
   readonly start: State;
+  readonly rollouts: RolloutApply | undefined;
 }
 
 async function applyTo(working: WorkingState, applying: Applying, diags: DiagnosticList): Promise<void> {
-  const { context, request, providers, start } = applying;
+  const { context, request, providers, start, rollouts } = applying;
   // The setting also counts for a plan that another tool has saved.
   const plan = context.exact === true && request.plan.exact !== true ? { ...request.plan, exact: true } : request.plan;
   if (plan.errored) {
@@ -87,7 +97,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   };
   const planned: PlannedInstances = {
     plan,
-    prior: start === plan.priorState ? input.state : indexState(plan.priorState),
+    prior: plan.doubtedObjects === undefined ? input.state : indexState(plan.priorState),
     leaving: leavingInstances(plan),
     deferred: deferredInstances(plan),
   };
@@ -97,7 +107,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
   const journal = request.onStart?.(storable(start));
-  journal?.expect?.(() => plannedOperations(graph), context.parallelism);
+  journal?.expect?.(() => rollouts?.operations(graph) ?? plannedOperations(graph), context.parallelism);
   const drain = new Drain(context.drain, plan, () => findTiedChanges({ config, dialect, plan, schemas }));
   const interruptions = [context.signal, journal?.halted].filter((signal) => signal !== undefined);
   const interrupted = AbortSignal.any(interruptions);
@@ -138,7 +148,16 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
   reportGeneratedImports(plan, context);
-  const { execute, walk, finish, readBack } = createApplyAdditions(built, run, diags);
+  const { execute, walk, finish, readBack } = createApplyAdditions(
+    built,
+    run,
+    diags,
+    rollouts && {
+      rollouts,
+      store: async () => (await request.store?.(() => storable(working.snapshot()))) ?? [],
+      mayGoOn: () => !stop.aborted && drain.admitsWave(),
+    },
+  );
   await walk({
     name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
     releasesProviders: request.inspect === undefined,

@@ -37,6 +37,12 @@ export class Drain {
     return !this.stopped.aborted;
   }
 
+  /** Whether a wave of a rollout may start. If not, the apply stops. */
+  admitsWave(): boolean {
+    if (this.#request?.aborted === true && !this.#hasTiedLeft()) this.#stop.abort();
+    return !this.stopped.aborted;
+  }
+
   #hasTiedLeft(): boolean {
     if (this.#begun.size === 0) return false;
     if (this.#tiedLeft === undefined) {

@@ -1,8 +1,8 @@
 // What a plan does beyond Terraform's, after its walk.
 
 import type { Graph } from "@landform/dag";
-import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import type { Plan } from "@landform/plan";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import type { LifecycleRule, Plan } from "@landform/plan";
 import type { AddedNotes } from "../additions/common/added-notes.js";
 import { conditionalReplacements } from "../additions/conditional/conditional-replacements.js";
 import {
@@ -39,6 +39,7 @@ export async function amendResults(
   if (exact) diags.addAll(doubtWarning(results, notes));
   else markDoubtedObjects(results, notes, mode);
   if (mode !== "normal" || !maySkip) return;
+  if ((await loadRollouts(run.rules))?.changesMember(run.rules, results.changes)) return;
   const replacements = conditionalReplacements(graph.vertices, run, notes);
   if (replacements.size > 0)
     results.amendChanges((each) => (replacements.has(each) ? { ...each, condition: "valuesChange" } : each));
@@ -77,4 +78,20 @@ export function guardPlan(plan: Plan, { context, schemas, providers }: PlanRunIn
   const shared = plan.errored ? [] : sharedObjectProblems([{ config: context.config, plan, schemas }], context.dialect);
   const ofStage = [...forgotten, ...stageProblems(plan, { context, schemas, providers })];
   return [...(shift === undefined ? [] : [shift]), ...shared.map(({ diagnostic }) => diagnostic), ...ofStage];
+}
+
+/** Give `plan` its waves. Returns the errors if it cannot be applied in waves. */
+export async function addWaves(plan: Plan, { context, schemas }: PlanRunInput): Promise<readonly Diagnostic[]> {
+  const addition = plan.mode === "normal" && !plan.errored ? await loadRollouts(plan.lifecycleRules) : undefined;
+  const diags = new DiagnosticList();
+  const rollouts = addition?.planRollouts(plan, context, schemas, diags);
+  if (rollouts !== undefined) Object.assign(plan, { rollouts });
+  return diags.items;
+}
+
+/** Only a plan with a `rollout` in its rules loads that addition. */
+async function loadRollouts(rules: readonly LifecycleRule[] = []) {
+  return rules.some(({ rollout }) => rollout !== undefined)
+    ? import("../additions/rollouts/plan-rollouts.js")
+    : undefined;
 }

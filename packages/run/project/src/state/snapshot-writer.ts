@@ -110,8 +110,9 @@ export class SnapshotWriter {
   }
 
   /** Write a snapshot as soon as the store's rate allows. Undefined if the apply ends first. */
-  writeSoon(): Promise<readonly Diagnostic[] | undefined> {
+  writeSoon(snapshot = this.#snapshot): Promise<readonly Diagnostic[] | undefined> {
     if (this.#isStopped) return Promise.resolve(undefined);
+    this.#snapshot = snapshot;
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
       this.reschedule();

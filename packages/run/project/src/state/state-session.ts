@@ -216,6 +216,11 @@ export class StateSession {
     this.#snapshots.checkpoint(snapshot);
   }
 
+  /** Write an intermediate snapshot whatever the settings, and wait for it. */
+  async storeNow(snapshot: () => State): Promise<readonly Diagnostic[]> {
+    return (await this.#snapshots.writeSoon(snapshot)) ?? [sessionClosed];
+  }
+
   /** Count a finished change towards the serial. */
   countChange(): void {
     this.#snapshots.countChange();

@@ -40,6 +40,13 @@ export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput):
   );
 }
 
+const nameWaitLabel = "after a name is free";
+
+/** Whether heirs wait at `vertex` for the objects that hold their name. */
+export function isNameWait(vertex: Vertex): boolean {
+  return vertex.kind === "barrier" && vertex.label === nameWaitLabel;
+}
+
 const typeOf = ({ change }: Leaving): string => change.address.resource.type;
 
 /** A quick test for a possible rename, which spares most updates the search for their names. */
@@ -55,7 +62,7 @@ function changesText({ change: { change } }: ApplyVertex): boolean {
 /** A barrier keeps the number of edges linear. */
 function edgesOf({ leaving, heirs }: Succession, draft: GraphDraft<Vertex>): readonly OptionalEdge[] {
   if (leaving.length === 0 || heirs.length === 0) return [];
-  const barrier: BarrierVertex = { kind: "barrier", label: "after a name is free" };
+  const barrier: BarrierVertex = { kind: "barrier", label: nameWaitLabel };
   draft.add(barrier);
   for (const waitsFor of leaving) draft.connect({ vertex: barrier, waitsFor });
   return heirs.map((vertex) => ({ vertex, waitsFor: barrier }));

@@ -1,0 +1,53 @@
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { RoledGraph } from "./bounds.js";
+import type { Phase } from "./phases.js";
+import { isRead } from "./roles.js";
+
+/** Vertices by their indexes. */
+export interface Gates {
+  /** For the phase of each gate: its health checks, and the pending reads that their arguments come from. */
+  readonly reads: ReadonlyMap<number, ReadonlySet<number>>;
+  /** The steps without which a gate cannot read, such as a provider's configuration, with the first such phase. */
+  readonly needs: ReadonlyMap<number, number>;
+}
+
+/** A gate sees the present objects, so it waits for no update or replacement. */
+export function findGates(roled: RoledGraph, phases: readonly Phase[]): Gates {
+  const indexes = new Map<ResourceInstanceChange, number>();
+  for (const [index, vertex] of roled.graph.vertices.entries())
+    if (vertex.kind === "apply") indexes.set(vertex.change, index);
+  const reads = new Map<number, ReadonlySet<number>>();
+  const needs = new Map<number, number>();
+  for (const [at, phase] of phases.entries()) {
+    if (phase.kind !== "gate") continue;
+    const checks = phase.reads.flatMap((read) => indexes.get(read) ?? []);
+    const inputs = inputsOf(checks, roled);
+    reads.set(at, new Set([...checks, ...inputs.reads]));
+    for (const step of inputs.steps) if (!needs.has(step)) needs.set(step, at);
+  }
+  return { reads, needs };
+}
+
+function inputsOf(checks: readonly number[], { graph, roles }: RoledGraph) {
+  const reads: number[] = [];
+  const steps: number[] = [];
+  const open = new Set(checks);
+  // Iterating over the set also visits what is added meanwhile.
+  for (const index of open) {
+    const from = graph.vertices[index];
+    const isManaged = from?.kind === "resource" && from.config.mode === "managed";
+    for (const other of graph.dependencies[index] ?? []) {
+      const [vertex, kind] = [graph.vertices[other], roles[other]?.kind];
+      if (vertex === undefined || open.has(other)) continue;
+      if (kind === "value" && !isManaged) open.add(other);
+      else if (isRead(vertex) && (kind === "outside" || kind === "check")) {
+        reads.push(other);
+        open.add(other);
+      } else if (kind === "outside") {
+        const isNewObject = vertex.kind === "apply" && vertex.change.change.action === "create";
+        if (isNewObject || vertex.kind === "provider" || vertex.kind === "resource") steps.push(other);
+      }
+    }
+  }
+  return { reads, steps };
+}

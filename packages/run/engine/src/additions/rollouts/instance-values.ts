@@ -1,0 +1,99 @@
+import type { InstanceKey, ModuleInstance } from "@landform/addrs";
+import type { Value } from "@landform/cty";
+import { addToGroup, groupBy } from "@landform/diagnostics";
+import { impliedType } from "@landform/schema";
+import type { LazyValue } from "../../evaluate/live-resource.js";
+import { objectBefore } from "../../graph/ordering/object-before.js";
+import type { ApplyVertex, ResourceVertex, Vertex } from "../../graph/vertex.js";
+import { resourceSchema } from "../../providers/schemas.js";
+import type { Effect, Findings } from "../../resource/findings.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { isChange } from "../../walk/apply/change-tally.js";
+import { storedValue } from "../../walk/stored-values.js";
+import { fillUnknowns } from "./fill-unknowns.js";
+
+/** A health check sees the objects that are there. Members see the later ones as planned, as far as the plan knows them. */
+export type View = "present" | "planned";
+
+interface InstanceValue {
+  readonly module: ModuleInstance;
+  readonly key: InstanceKey;
+  readonly value: Value | LazyValue;
+}
+
+/** The values of the instances that an apply changes. A block that is expanded again starts from the prior state, and needs them. */
+export class InstanceValues {
+  readonly #run: ApplyRun;
+  readonly #pending = new Map<ResourceVertex, Set<ApplyVertex>>();
+  readonly #done = new Map<ResourceVertex, InstanceValue[]>();
+  readonly #planned = new Map<ApplyVertex, Value>();
+  #view: View = "planned";
+
+  constructor(vertices: readonly Vertex[], run: ApplyRun) {
+    this.#run = run;
+    const steps = vertices.filter((vertex) => vertex.kind === "apply").filter(isChange);
+    for (const [block, own] of groupBy(steps, ({ resource }) => resource)) this.#pending.set(block, new Set(own));
+  }
+
+  /** Choose how the pending instances look to the next walk. */
+  show(view: View): void {
+    if (view === this.#view) return;
+    this.#view = view;
+    for (const block of this.#pending.keys())
+      for (const effect of this.#effects(block, this.#pendingValues(block))) this.#run.record(effect);
+  }
+
+  /** The effects that follow an expansion of `block`. */
+  afterExpansion(block: ResourceVertex): readonly Effect[] {
+    return this.#effects(block, [...this.#pendingValues(block), ...(this.#done.get(block) ?? [])]);
+  }
+
+  /** Keep the values of a step that has run for good. */
+  keep(vertex: ApplyVertex | ResourceVertex, { effects }: Findings): void {
+    const block = vertex.kind === "apply" ? vertex.resource : vertex;
+    if (vertex.kind === "apply") {
+      this.#pending.get(block)?.delete(vertex);
+      this.#planned.delete(vertex);
+    }
+    for (const effect of effects) {
+      if (effect.kind === "instanceValue")
+        addToGroup(this.#done, block, { module: effect.module.address, key: effect.key, value: effect.value });
+    }
+  }
+
+  #effects({ localName: resource }: ResourceVertex, values: readonly InstanceValue[]): readonly Effect[] {
+    return values.flatMap(({ module: address, key, value }): readonly Effect[] => {
+      const module = this.#run.modules.at(address);
+      return module === undefined ? [] : [{ kind: "instanceValue", module, resource, key, value }];
+    });
+  }
+
+  #pendingValues(block: ResourceVertex): readonly InstanceValue[] {
+    const view = this.#view;
+    return Array.from(this.#pending.get(block) ?? [], (step) => {
+      const { module, key } = step.change.address;
+      const value = () => (view === "present" ? this.#present(step) : undefined) ?? this.#asPlanned(step);
+      return { module, key, value };
+    });
+  }
+
+  #asPlanned(step: ApplyVertex): Value {
+    const value = this.#planned.get(step) ?? fillUnknowns(step.change.change.after, this.#present(step));
+    this.#planned.set(step, value);
+    return value;
+  }
+
+  /** For a data source, the result of the last apply. */
+  #present({ change, resource }: ApplyVertex): Value | undefined {
+    if (change.change.before.kind !== "null") return change.change.before;
+    const current = resource.config.mode === "data" ? objectBefore(this.#run.plan.previousRunState, change) : undefined;
+    const schema = current && resourceSchema(this.#run.schemas, resource.provider.provider, resource.config);
+    if (current === undefined || schema === undefined) return undefined;
+    const stored = storedValue(
+      change.address,
+      { current, deposed: new Map() },
+      { schema, type: impliedType(schema.block) },
+    );
+    return typeof stored === "function" ? stored() : stored;
+  }
+}

@@ -1,0 +1,108 @@
+// The plans whose apply graph cannot be walked in waves.
+
+import { formatAbsProviderConfig, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import { type ApplyVertex, formatVertex, type Vertex } from "../../graph/vertex.js";
+import { blockNameOf } from "../common/changed-blocks.js";
+import { isNameWait } from "../name-waits/connect-heirs.js";
+import { neverNeeded, noPhase } from "./bounds.js";
+import { disturbsObject, type Fleet } from "./fleets.js";
+import { refusal } from "./refusal.js";
+import { isRead } from "./roles.js";
+import type { Timetable } from "./timetable.js";
+
+/** The first conflict between the waves and the graph's order. Later ones mostly follow from it. */
+export function findConflict(timetable: Timetable): Diagnostic | undefined {
+  for (const index of timetable.order) {
+    const kind = timetable.roles[index]?.kind;
+    const found =
+      kind === "member" ? memberConflict(index, timetable) : kind === "outside" && outsideConflict(index, timetable);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** A block outside every fleet that depends on members would have all its instances change at once. */
+export function unlistedDependents(timetable: Timetable, fleets: readonly Fleet[]): readonly Diagnostic[] {
+  const { graph, roles, earliest, phases } = timetable;
+  const inFleets = new Set(
+    fleets.flatMap(({ members }) => members.flatMap(({ parts }) => parts.map(({ change }) => change))),
+  );
+  const dependents = graph.vertices.flatMap((vertex, index) => {
+    if (vertex.kind !== "apply" || roles[index]?.kind !== "outside") return [];
+    const fleet = phases[earliest[index] ?? noPhase]?.fleet;
+    return fleet !== undefined && disturbsObject(vertex.change) && !inFleets.has(vertex.change)
+      ? [{ vertex, fleet }]
+      : [];
+  });
+  return [...groupBy(dependents, ({ vertex }) => blockNameOf(vertex.change))].flatMap(([block, [first, ...others]]) => {
+    if (first === undefined || others.length === 0) return [];
+    const problem = `${block} depends on the members, and ${others.length + 1} of its instances would change at once.`;
+    const wayOut = `If they have the keys of the members, add "${block}" to rollout_with. Otherwise give the block its own rollout, below this one:\n\n  lifecycle "${block}" { rollout = 1 }`;
+    return [refusal(first.fleet, `${problem} ${wayOut}`, first.vertex.resource.config.range)];
+  });
+}
+
+/** A member can do without the later ones of its fleet, but not without their names, or the members of a later fleet. */
+function memberConflict(index: number, timetable: Timetable): Diagnostic | undefined {
+  const { graph, earliest, finalPhase, phases } = timetable;
+  const [vertex, own] = [graph.vertices[index], finalPhase[index] ?? 0];
+  const fleet = phases[own]?.fleet;
+  if (vertex?.kind !== "apply" || fleet === undefined) return undefined;
+  for (const other of graph.dependencies[index] ?? []) {
+    const [awaited, phase] = [graph.vertices[other], earliest[other] ?? noPhase];
+    if (awaited === undefined || phase <= own) continue;
+    if (isNameWait(awaited)) return refusal(fleet, heldName(vertex, other, timetable), vertex.resource.config.range);
+    const later = phases[phase]?.fleet;
+    if (awaited.kind !== "barrier" && later !== undefined && later !== fleet)
+      return refusal(fleet, dependsOnLater(nameOf(vertex), later), vertex.resource.config.range);
+  }
+  return undefined;
+}
+
+function heldName(heir: ApplyVertex, barrier: number, { graph, finalPhase }: Timetable): string {
+  const holders = (graph.dependencies[barrier] ?? []).toSorted((a, b) => (finalPhase[b] ?? 0) - (finalPhase[a] ?? 0));
+  const holder = graph.vertices[holders[0] ?? barrier] ?? heir;
+  return `${nameOf(heir)} would take a name that ${nameOf(holder)} holds until a later wave. Give it another name. If only the address of the object has changed, add a moved block.`;
+}
+
+function dependsOnLater(name: string, { rule }: Fleet): string {
+  return `${name} depends on the rollout of ${rule.pattern.text}, which comes later. Rollouts run in the order in which they are written: move that rule above this one.`;
+}
+
+/** A step that must come after one wave, and before an earlier one. */
+function outsideConflict(index: number, { graph, earliest, latest, phases }: Timetable): Diagnostic | undefined {
+  const [after, before] = [earliest[index] ?? noPhase, latest[index] ?? neverNeeded];
+  const [vertex, fleet, later] = [graph.vertices[index], phases[before]?.fleet, phases[after]?.fleet];
+  if (after <= before || vertex === undefined || fleet === undefined || later === undefined) return undefined;
+  const range = vertex.kind === "apply" ? vertex.resource.config.range : undefined;
+  if (later !== fleet && vertex.kind !== "destroy")
+    return refusal(fleet, dependsOnLater(`The members need ${nameOf(vertex)}, which`, later), range);
+  if (phases[before]?.kind === "gate") {
+    const detail = `A health check needs ${nameOf(vertex)}, which is not available until all members have changed. Let the check do without it, or apply it first, without a change to the members.`;
+    return refusal(fleet, detail, range);
+  }
+  return refusal(fleet, betweenAllMembers(vertex), range);
+}
+
+function betweenAllMembers(vertex: Vertex): string {
+  const name = nameOf(vertex);
+  if (vertex.kind === "destroy") {
+    const block = blockNameOf(vertex.change);
+    return `${name} would have to be destroyed after all old members, and before the first new one. If its instances have the keys of the members, add "${block}" to rollout_with. Otherwise let it outlive the old members:\n\n  lifecycle "${block}" { create_before_destroy = true }`;
+  }
+  const problem = `${name} has to wait for all members, while each member has to wait for it.`;
+  if (vertex.kind !== "apply")
+    return `${problem} Take the objects that use it out of the members, and give them their own rollout below this one.`;
+  const block = blockNameOf(vertex.change);
+  if (isRead(vertex)) return `${problem} Add "${block}" to rollout_with, so that each wave reads it.`;
+  return `${problem} Give each member its own instance of it, such as an attachment, and add that block to rollout_with. If create_before_destroy makes the old members wait for it, you can remove that setting instead.`;
+}
+
+function nameOf(vertex: Vertex): string {
+  if ("change" in vertex) return formatAbsResourceInstance(vertex.change.address);
+  if (vertex.kind === "provider") return formatAbsProviderConfig(vertex.address);
+  return vertex.kind === "trigger"
+    ? `An action of ${formatConfigResource(vertex.resource.address)}`
+    : formatVertex(vertex);
+}

@@ -1,0 +1,128 @@
+// The plans that cannot be applied in waves, whatever their graph.
+
+import {
+  type AbsResourceInstance,
+  formatAbsResource,
+  formatAbsResourceInstance,
+  formatConfigResource,
+  matchedSteps,
+  patternCoverage,
+} from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Plan, ResourceInstanceChange } from "@landform/plan";
+import type { State } from "@landform/state";
+import { declaredBlocks } from "../../declared-blocks.js";
+import { objectBefore } from "../../graph/ordering/object-before.js";
+import { blockNameOf } from "../common/changed-blocks.js";
+import { disturbsObject, type Fleet, findFleets, memberAddress } from "./fleets.js";
+import { refusal } from "./refusal.js";
+import type { RollingFleet } from "./waves.js";
+
+/** Deferred changes, doubted objects and the actions of members. */
+export function unsupportedFeature(fleet: RollingFleet, plan: Plan): Diagnostic | undefined {
+  const [deferred] = plan.deferred;
+  if (deferred !== undefined) {
+    const detail = `${deferred.address} is deferred to a later round, and waves do not work with rounds. Apply what it waits for first, with -target or without the change to the members.`;
+    return refusal(fleet, detail);
+  }
+  const doubted = plan.doubtedObjects?.[0] ?? plan.changes.find(({ condition }) => condition !== undefined);
+  if (doubted !== undefined) {
+    const detail = `The plan cannot tell whether ${formatAbsResourceInstance(doubted.address)} exists, because the settings of its provider are not known yet. Apply what those settings depend on first, with -target.`;
+    return refusal(fleet, detail);
+  }
+  const triggers = new Set(
+    plan.invocations.map(({ trigger }) => trigger && formatAbsResourceInstance(trigger.resource)),
+  );
+  const invoking = triggers.size === 0 ? undefined : namesInWaves(fleet).find((name) => triggers.has(name));
+  if (invoking === undefined) return undefined;
+  const detail = `The change of ${invoking} invokes an action, and waves do not work with the actions of members. Use a provisioner instead, or change one member at a time with -target.`;
+  return refusal(fleet, detail);
+}
+
+const namesInWaves = ({ waves }: RollingFleet): readonly string[] =>
+  waves
+    .flatMap(({ members }) => members)
+    .flatMap(({ parts }) => parts.map(({ change }) => formatAbsResourceInstance(change.address)));
+
+/** A round taints the deferred objects whose trigger it applies. The next one would replace them together, as damaged. */
+export function taintedByRound({
+  lifecycleRules = [],
+  deferred,
+  priorState,
+  previousRunState,
+}: Plan): readonly Diagnostic[] {
+  const isTaintedIn = (state: State, change: ResourceInstanceChange) =>
+    objectBefore(state, change)?.status === "tainted";
+  return findFleets(
+    lifecycleRules,
+    deferred.map(({ change }) => change),
+  ).flatMap((fleet) => {
+    const tainted = fleet.members.filter(({ parts }) =>
+      parts.some(({ change }) => isTaintedIn(priorState, change) && !isTaintedIn(previousRunState, change)),
+    );
+    if (tainted.length <= fleet.size) return [];
+    const detail = `The replacement of ${tainted[0]?.address} is deferred to a later round, but its trigger is not, so that round would replace ${tainted.length} members at once. Pass the trigger's value to an argument that forces the replacement, in place of replace_triggered_by.`;
+    return [refusal(fleet, detail)];
+  });
+}
+
+export function ambiguousSibling(fleet: Fleet): Diagnostic | undefined {
+  const change = fleet.ambiguous.find(disturbsObject);
+  if (change === undefined) return undefined;
+  const detail = `${formatAbsResourceInstance(change.address)} is in rollout_with, but several members have its key. Write one rule for each block of members, or put each member into a module with its siblings.`;
+  return refusal(fleet, detail);
+}
+
+/** One wave of an earlier fleet would change more members of `fleet` than its rule allows. */
+export function overlappingLabel(fleet: Fleet, earlier: readonly Fleet[]): Diagnostic | undefined {
+  for (const other of earlier) {
+    const changes = other.members.flatMap(({ parts }) => parts.map(({ change }) => change)).filter(disturbsObject);
+    const shared = [...new Set(changes.flatMap(({ address }) => memberAddress(fleet.rule.pattern, address) ?? []))];
+    const isCovered =
+      other.size <= fleet.size && shared.every((name) => other.members.some(({ address }) => address === name));
+    if (shared.length <= fleet.size || isCovered) continue;
+    const detail = `${shared[0]} is also part of the rollout of ${other.rule.pattern.text}, and an object can be in only one. Narrow one of the labels, or remove one rollout.`;
+    return refusal(fleet, detail);
+  }
+  return undefined;
+}
+
+/** A listed data source that was read while planning, or not at all, would guard no wave. */
+export function unreadCheck(fleet: RollingFleet, plan: Plan, config: ModuleNode): Diagnostic | undefined {
+  const listed = fleet.rule.rollout?.with ?? [];
+  const reads = plan.changes.filter(({ change }) => change.action === "read");
+  const readBlocks = new Set(reads.map(blockNameOf));
+  const isSelective = plan.targets.length + plan.excludes.length > 0;
+  for (const { address, config: block, keyTypes } of declaredBlocks(config)) {
+    if (block.mode !== "data" || listed.every((pattern) => patternCoverage(pattern, address, keyTypes) === "none"))
+      continue;
+    // A listed module may have lookups that are no health checks.
+    const sample: AbsResourceInstance = {
+      module: address.module.map((name) => ({ name, key: undefined })),
+      resource: address.resource,
+      key: undefined,
+    };
+    if (listed.some((pattern) => isOfModule(matchedSteps(pattern, sample), sample))) continue;
+    const name = formatConfigResource(address);
+    const refuse = (detail: string) => refusal(fleet, `${name} is in rollout_with, but ${detail}`, block.range);
+    if (block.checkName !== undefined)
+      return refuse(
+        "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.",
+      );
+    if (readBlocks.has(name)) continue;
+    const wayOut = `Make it depend on the members, as with depends_on${isSelective ? ", and include it in what -target or -exclude select" : ""}.`;
+    if (isSelective || hasStoredRead(name, plan)) return refuse(`this apply would not read it. ${wayOut}`);
+  }
+  return undefined;
+}
+
+const isOfModule = (steps: number, { module }: AbsResourceInstance): boolean => steps > 0 && steps <= module.length;
+
+function hasStoredRead(block: string, { priorState }: Plan): boolean {
+  return [...priorState.resources.values()].some(
+    ({ module, resource, instances }) =>
+      instances.size > 0 &&
+      formatAbsResource({ module: module.map(({ name }) => ({ name, key: undefined })), resource }) === block,
+  );
+}

@@ -1,0 +1,97 @@
+import { stringValue } from "@landform/cty";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { emptyState, type State } from "@landform/state";
+import type { ApplyRequest, OperationContext, PlanRequest } from "../operation.js";
+import { apply } from "../operations/apply.js";
+import { plan } from "../operations/plan.js";
+import { contextFor, type Files, formatDiagnostics, planRequest, terraform } from "./engine-fixture.js";
+import { TestCloud } from "./test-provider.js";
+
+export interface RollOptions {
+  /** Replace files from this step on. */
+  readonly files?: Files;
+  /** The calls that fail. */
+  readonly failing?: readonly string[];
+  readonly request?: Partial<PlanRequest>;
+  readonly context?: Partial<OperationContext>;
+  readonly store?: ApplyRequest["store"];
+}
+
+export interface Rolled {
+  readonly plan: Plan | undefined;
+  /** Each wave as the standing and the addresses of its members. */
+  readonly waves: readonly string[];
+  /** The calls of the apply, with a bar where a wave starts. */
+  readonly log: string;
+  readonly diagnostics: string;
+}
+
+/** A configuration with `var.v`, which is planned and applied with one value after another. */
+export class TestFleet {
+  readonly cloud = new TestCloud();
+  state: State = emptyState;
+  #files: Files;
+
+  constructor(files: Files) {
+    this.#files = files;
+  }
+
+  /** Apply `var.v = "1"`. */
+  static async create(main: string, rules: string, others: Files = {}): Promise<TestFleet> {
+    const fleet = new TestFleet({ "main.tf": main, "landform.hcl": rules, ...others });
+    const { diagnostics } = await fleet.roll("1");
+    if (diagnostics !== "") throw new Error(diagnostics);
+    return fleet;
+  }
+
+  async roll(v: string, options: RollOptions = {}): Promise<Rolled> {
+    const { cloud } = this;
+    this.#files = { ...this.#files, ...options.files };
+    cloud.failing.clear();
+    for (const call of options.failing ?? []) cloud.failing.add(call);
+    const files = { ...this.#files, "v.tf": 'variable "v" {}' };
+    const context: OperationContext = {
+      ...(await contextFor(files, cloud, options.context?.dialect ?? terraform)),
+      ...options.context,
+      onEvent: (event) => {
+        if (event.kind === "waveStart") cloud.log.push("|");
+        options.context?.onEvent?.(event);
+      },
+    };
+    const variables = new Map([["v", { value: stringValue(v), source: "call" as const }]]);
+    const planned = await plan(context, { ...planRequest, priorState: this.state, variables, ...options.request });
+    const diagnostics: Diagnostic[] = [...planned.diagnostics];
+    const start = cloud.log.length;
+    if (planned.value !== undefined && !hasErrors(diagnostics)) {
+      const { store } = options;
+      const applied = await apply(context, { plan: planned.value, variables: new Map(), ...(store && { store }) });
+      this.state = applied.state;
+      diagnostics.push(...applied.diagnostics);
+    }
+    const waves = (planned.value?.rollouts ?? []).flatMap((rollout) => rollout.waves);
+    return {
+      plan: planned.value,
+      waves: waves.map(({ members }) => `${members[0]?.standing} ${members.map(({ address }) => address).join(" ")}`),
+      log: cloud.log
+        .slice(start)
+        .join(", ")
+        .replace(/(, )?\|(, )?/g, " | ")
+        .trim(),
+      diagnostics: formatDiagnostics(diagnostics),
+    };
+  }
+}
+
+/** A `test_object` block whose instances are called `NAME0`, `NAME1` and so on. */
+export function counted(name: string, body: string, count = "3"): string {
+  return `resource "test_object" "${name}" {\n  count = ${count}\n  name = "${name}\${count.index}"\n  ${body}\n}\n`;
+}
+
+export function single(name: string, body: string): string {
+  return `resource "test_object" "${name}" {\n  name = "${name}"\n  ${body}\n}\n`;
+}
+
+export function rolloutRule(label: string, size = 1, listed: readonly string[] = []): string {
+  return `lifecycle "${label}" {\n  rollout = ${size}\n  rollout_with = ${JSON.stringify(listed)}\n}\n`;
+}
