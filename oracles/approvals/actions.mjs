@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Fault } from "./judge.mjs";
-import { defaultSize, waits } from "./model.mjs";
+import { defaultSize, variableKinds, waits } from "./model.mjs";
 
 const addressOf = (name) => `terraform_data.${name}`;
 /** Longer than Terraform waits between two looks at a run. */
@@ -29,6 +29,13 @@ export const uploadActions = {
 
   planOnly(history, actor) {
     return history.start(actor, { files: history.edit(), size: defaultSize }, { kind: "speculative" });
+  },
+
+  /** Somebody tries an edit and answers "no", without knowing of the new value. */
+  async declineAfterRotation(history, actor) {
+    const { model, random } = history;
+    await history.setVariable(random.pick(["CLOUD_KEY", "CLOUD_KEY", "CLOUD_REGION", "TF_VAR_password"]));
+    await history.start(actor, { files: history.edit(), size: model.standing.size }, { decision: "discard" });
   },
 
   /** It is decided at once: a saved plan has no lock, so its apply would wait behind the triggered run. */
@@ -115,14 +122,29 @@ export const otherActions = {
     return history.start(actor, model.hasRepository ? model.newest : upload(), { mode: "refresh" });
   },
 
+  /** The objects stay as they are, as after `state rm` and `import` of one of them. */
+  async repairState({ workspace, model }) {
+    await workspace.putState(await workspace.state());
+    model.editState("a repaired state");
+  },
+
+  /** With a repository, the plan comes from somebody's checkout. */
+  planCheckout(history, actor) {
+    const { model, random } = history;
+    const inputs = random.chance(0.5) ? model.newest : { files: history.edit(), size: defaultSize };
+    return history.start(actor, inputs, { kind: "speculative" });
+  },
+
   async editVariable(history, actor) {
     const { model, random } = history;
-    await history.setTier();
+    const key = random.pick(["tier", "CLOUD_KEY", ...Object.keys(variableKinds)]);
+    await history.setVariable(key);
     if (random.chance(0.2)) return;
     const inputs = model.hasRepository ? model.newest : model.standing;
-    await history.start(actor, inputs, { decision: random.pick(["discard", "discard", "apply"]) });
+    const files = !model.hasRepository && random.chance(0.5) ? history.edit() : inputs.files;
+    await history.start(actor, { ...inputs, files }, { decision: random.pick(["discard", "discard", "apply"]) });
     await history.judge.judgeRuns();
-    if (random.chance(0.3)) await history.setTier();
+    if (random.chance(0.3)) await history.setVariable(key);
   },
 
   async defaultRun({ model, workspace, judge }, actor) {

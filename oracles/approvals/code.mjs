@@ -1,12 +1,18 @@
 import { defaultSize, defaultTier } from "./model.mjs";
 
+export const commitOf = (revision) => ({ revision, shape: revision, items: ["item0"] });
+
+export const inDirectory = (directory, texts) =>
+  Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${directory}/${name}`, text]));
+
 /**
  * A configuration whose plan names its `revision`. Two revisions with one `shape` and the same `items` have the same objects.
  * `move` has the old and the new name of an item. The variable `upstream` stands for another workspace's output, and a file
- * in `directory` with the workspace's name makes the apply fail halfway.
+ * in `directory` with the workspace's name makes the apply fail halfway. With `network`, one more object is updated in
+ * place when that workspace's output changes. Two revisions may differ only in a file that is no configuration.
  */
-export function codeOf({ revision, shape, items, move, needsRounds }, directory) {
-  const base = `variable "revision" { default = ${revision} }
+export function codeOf({ revision, shape, items, move, needsRounds }, directory, network) {
+  const base = `variable "revision" {}
 variable "size" { default = ${defaultSize} }
 variable "tier" { default = "${defaultTier}" }
 variable "upstream" { default = "" }
@@ -20,7 +26,8 @@ resource "terraform_data" "schema" {
 }
 `;
   const blocks = [base, ...items.map(itemBlocks), move ? movedBlock(move) : "", needsRounds ? roundBlocks(shape) : ""];
-  return { "main.tf": blocks.join("") };
+  if (network) blocks.push(firewallBlocks(network));
+  return { "main.tf": blocks.join(""), "revision.auto.tfvars": `revision = ${revision}\n` };
 }
 
 /** `kind` is `cloud` or `remote`. */
@@ -37,6 +44,13 @@ export const backendOf = (kind, { host, organization, name }) => ({
 
 const itemBlocks = (name) => `resource "terraform_data" "${name}" {}
 output "${name}" { value = terraform_data.${name}.id }
+`;
+
+const firewallBlocks = ({ host, organization, name }) => `data "terraform_remote_state" "network" {
+  backend = "remote"
+  config  = { hostname = "${host}", organization = "${organization}", workspaces = { name = "${name}" } }
+}
+resource "terraform_data" "firewall" { input = data.terraform_remote_state.network.outputs.cidr }
 `;
 
 const movedBlock = ([from, to]) => `moved {

@@ -2,6 +2,7 @@
 
 import { createRandom } from "../../tests/kit/random.mjs";
 import { otherActions, uploadActions } from "./actions.mjs";
+import { commitOf } from "./code.mjs";
 import { Fault, Judge } from "./judge.mjs";
 import { applies, defaultSize, Model, waits } from "./model.mjs";
 import { Workspace } from "./workspace.mjs";
@@ -10,73 +11,116 @@ const roles = ["plan", "apply", "admin"];
 const target = "terraform_data.database";
 const actions = { ...uploadActions, ...otherActions };
 /** A name that is listed twice is chosen twice as often. */
-const withoutUploads = [...Object.keys(otherActions), "editVariable", "destroy"];
+const withoutUploads = [...Object.keys(otherActions), "editVariable", "editVariable", "destroy"];
 const withUploads = [
   ...withoutUploads,
   ...Object.keys(uploadActions),
   "applyEdit",
   "applyEdit",
+  "declineAfterRotation",
+  "declineAfterRotation",
   "savePlan",
   "uploadOnly",
 ];
-
-export const commitOf = (revision) => ({ revision, shape: revision, items: ["item0"] });
+const beforeMerge = [
+  ...["importItem", "moveItem", "pushState", "repairState", "repairState", "refresh", "refresh"],
+  ...["destroy", "editVariable", "editVariable", "planCheckout"],
+];
 
 export class History {
   steps = [];
   /** All files so far, by their revision. */
   revisions = {};
+  /** The files of each commit, by its ID. */
+  commits = new Map();
   /** The files that the team has last written. */
   #working;
   /** Commits have the revisions below this. */
   #serial = 100;
+  /** `network` triggers the workspace, which then needs no `auto-apply` for a merge. */
+  #followsNetwork = false;
+  #holdsDestruction = false;
 
   /** `clients` has `landform`, and `terraform` if that is installed. */
   constructor(seed, { deployment, clients, count }) {
     const random = createRandom(seed);
-    Object.assign(this, { seed, count, random, model: new Model(seed % 4 === 0), judge: new Judge(this) });
+    Object.assign(this, { seed, count, random, model: new Model(seed % 3 === 0), judge: new Judge(this) });
     this.usesTerraform = random.chance(0.15) && clients.terraform !== undefined;
     const client = this.usesTerraform ? clients.terraform : clients.landform;
     const backend = random.pick(["cloud", "remote"]);
-    this.workspace = new Workspace(deployment, { name: `seed-${seed}`, backend, client });
+    const hasOtherRoot = seed % 3 !== 2;
+    this.workspace = new Workspace(deployment, { name: `seed-${seed}`, backend, client, hasOtherRoot });
     this.note(`${this.usesTerraform ? "Terraform" : "landform"} with ${backend}`);
     if (this.model.hasRepository) this.note("with a repository");
+    else if (hasOtherRoot) this.note("with a second root");
   }
 
   async setUp(upstreamId, repository) {
-    const { model, workspace } = this;
-    await workspace.create(upstreamId, model.hasRepository ? repository : undefined);
+    const { model, workspace, random } = this;
     const files = this.#register(commitOf(0));
-    if (model.hasRepository) model.uploads.push({ files });
+    if (model.hasRepository) {
+      await workspace.create(upstreamId, repository);
+      this.#addCommit(repository.firstCommit, files);
+      this.#followsNetwork = random.chance(0.3);
+      if (this.#followsNetwork) await workspace.addTrigger(repository.network.id);
+    } else await workspace.create(upstreamId, undefined, random.chance(0.5) && { "trigger-patterns": ["**/*.tf"] });
+    for (const key of ["CLOUD_KEY", "CLOUD_REGION"]) await this.setVariable(key);
     const size = workspace.backend === "cloud" ? this.random.below(3) : defaultSize;
     await this.#startWithApi(this.#owner, { files, size }, { mode: "normal", isUnattended: true });
     await this.judge.judgeRuns();
   }
 
   /** One or two actions. The last run may still wait when the trigger fires. */
-  async act() {
+  async act(names = this.model.hasRepository ? withoutUploads : withUploads) {
     const { random, judge, workspace } = this;
     workspace.setOutage(random.chance(0.25));
     await judge.judgeRuns();
-    await this.#perform();
+    await this.#perform(names);
     if (random.chance(0.5)) {
       await judge.judgeRuns();
       workspace.setOutage(false);
-      await this.#perform();
+      await this.#perform(names);
     }
     if (judge.hasOpenRuns) await judge.nextRun();
   }
 
-  expectCommit(revision) {
+  expectCommit(commit, revision) {
     const files = this.#register(commitOf(revision));
-    this.model.uploads.push({ files });
+    this.#addCommit(commit, files);
     this.note("push");
     this.judge.expect({ inputs: { files, size: defaultSize }, mayApply: true });
   }
 
-  /** The triggered run gets its inputs after the runs before it have ended. */
-  async judgeTrigger() {
+  /** `commit` has changed only the README. It starts no run, but a person's run gets it. */
+  async prepareMerge(commit) {
     const { model, judge, random, workspace } = this;
+    this.#addCommit(commit, { ...model.newest.files });
+    await this.act(beforeMerge);
+    await judge.judgeRuns();
+    this.#holdsDestruction = random.chance(0.25);
+    await workspace.update({ "auto-apply": !this.#followsNetwork, "hold-destructive-plans": this.#holdsDestruction });
+  }
+
+  async judgeMerge({ commit, comment }) {
+    const { model, judge, workspace } = this;
+    const files = { ...model.newest.files };
+    this.#addCommit(commit, files);
+    this.note("merge", this.#followsNetwork ? " in place of a trigger" : "");
+    judge.expect({
+      inputs: { files, size: defaultSize },
+      mayApply: true,
+      isAnnounced: comment.includes(`**Waits for a person after the merge:** \`${workspace.name}\``),
+      verdictOf: (_, effects) =>
+        this.#holdsDestruction && effects.destroys ? waits("hold-destructive-plans") : model.judgeMerge(effects),
+    });
+    await judge.judgeRuns();
+    await workspace.update({ "auto-apply": false, "hold-destructive-plans": false });
+  }
+
+  /** The triggered run gets its inputs after the runs before it have ended. */
+  async judgeTrigger(generation) {
+    const { model, judge, random, workspace } = this;
+    model.values = { ...model.values, upstream: String(generation) };
     await judge.judgeRuns();
     this.note("trigger");
     const overtakes = !model.hasRepository && random.chance(0.15);
@@ -100,7 +144,10 @@ export class History {
     const { kind, decision, isTargeted, rounds } = options;
     const isUnattended = actor.mayApply && !kind && decision !== "discard" && random.chance(0.5);
     const needsCloudBlock = kind === "saved" || inputs.size !== defaultSize || options.mode === "refresh";
-    const fitsClient = !model.hasRepository && !rounds && (workspace.backend === "cloud" || !needsCloudBlock);
+    const fitsClient =
+      (!model.hasRepository || kind === "speculative") &&
+      !rounds &&
+      (workspace.backend === "cloud" || !needsCloudBlock);
     const usesClient = random.chance(0.35) && fitsClient && actor.mayApply && !inputs.files.needsRounds;
     if (isTargeted) this.note("with a target");
     if (isUnattended) this.note("approved in advance");
@@ -144,11 +191,13 @@ export class History {
     this.model.editState(reason);
   }
 
-  async setTier() {
-    const { model } = this;
-    model.tier = this.random.pick(["0", "1", "2"].filter((tier) => tier !== model.tier));
-    this.note("set the variable", ` to ${model.tier}`);
-    await this.workspace.setTier(model.tier);
+  /** Give the variable another value, or delete it. */
+  async setVariable(key) {
+    const { model, random } = this;
+    const value = random.pick(["0", "1", "2", undefined].filter((each) => each !== model.values[key]));
+    model.values = { ...model.values, [key]: value };
+    this.note(`set ${key}`, ` to ${value ?? "nothing"}`);
+    await this.workspace.setVariable(key, value);
   }
 
   async openPage(cookie) {
@@ -167,8 +216,9 @@ export class History {
     return { secret: this.workspace.deployment.token, mayApply: true };
   }
 
-  async #perform() {
-    const name = this.random.pick(this.model.hasRepository ? withoutUploads : withUploads);
+  async #perform(names) {
+    const name = this.random.pick(names);
+    if (this.workspace.hasOtherRoot && this.random.chance(0.7)) this.workspace.otherRoot++;
     const role = this.random.pick(roles);
     this.note(name, ` as ${role}`);
     await actions[name](this, { secret: await this.workspace.secretOf(role), mayApply: role !== "plan" });
@@ -184,7 +234,7 @@ export class History {
   async #startWithApi(actor, inputs, options) {
     const { mode, kind, decision, isTargeted, isUnattended, replaces, rounds } = options;
     const uploadKind = { speculative: { speculative: true }, saved: { provisional: true } }[kind];
-    const upload = this.model.hasRepository ? undefined : await this.upload(actor, inputs.files, uploadKind);
+    const upload = this.model.hasRepository && !kind ? undefined : await this.upload(actor, inputs.files, uploadKind);
     const attributes = {
       "auto-apply": isUnattended,
       "refresh-only": mode === "refresh",
@@ -222,6 +272,12 @@ export class History {
     if ((await judge.peek()) === undefined) throw new Fault("starts no run", output);
     const verdict = decision === "apply" ? applies : waits("the answer no");
     judge.expect({ inputs, mode, decision, isTargeted, mayApply: true, isForApply: !kind, verdictOf: () => verdict });
+  }
+
+  #addCommit(id, files) {
+    this.commits.set(id, files);
+    this.revisions[files.revision] = files;
+    this.model.uploads.push({ files });
   }
 
   #register(files) {

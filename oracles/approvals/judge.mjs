@@ -15,10 +15,11 @@ export class Fault extends Error {
 /**
  * @typedef {object} Expectation
  * @property {object} [inputs] What the run must plan. Without a `size`, any will do.
- * @property {(inputs: object) => object} [verdictOf] Whether it applies by itself. By default it waits.
+ * @property {(inputs: object, effects: object) => object} [verdictOf] Whether it applies by itself. By default it waits.
  * @property {"apply" | "discard" | "leave" | Function} [decision] What a person does if it waits. By default they toss a
  *   coin. A function must end the run without deciding it.
  * @property {"normal" | "refresh" | "destroy"} [mode]
+ * @property {boolean} [isAnnounced] For a merge: whether the comment has said that the run will wait.
  * @property {boolean} [isForApply] False for a drift check, and for a speculative or a saved plan.
  */
 
@@ -96,14 +97,17 @@ export class Judge {
 
   /** Resolves to the run as the model needs it. */
   async #compare(run, expected) {
-    const { workspace, revisions } = this.history;
+    const { workspace, revisions, commits, model } = this.history;
     const { variables, resource_changes: changes = [] } = await workspace.planOf(run);
-    const inputs = { files: revisions[variables.revision.value], size: Number(variables.size.value) };
-    const verdict = expected.verdictOf?.(inputs) ?? waits("no approval");
+    const isUploaded = run.commit === null;
+    const ownFiles = isUploaded ? revisions[variables.revision.value] : commits.get(run.commit);
+    const inputs = { files: ownFiles, size: Number(variables.size.value) };
+    const effects = effectsOf(changes);
+    const verdict = expected.verdictOf?.(inputs, effects) ?? waits("no approval");
     if (verdict.kind === "waits" && run.has_started_apply) {
       const actions = changes.filter(({ name, change }) => name !== "schema" && change.actions[0] !== "no-op");
-      const effects = actions.map(({ name, change }) => `${change.actions.join(" and ")} ${name}`).join(", ");
-      throw new Fault(`applies unattended in spite of ${verdict.reason}`, effects);
+      const details = actions.map(({ name, change }) => `${change.actions.join(" and ")} ${name}`).join(", ");
+      throw new Fault(`applies unattended in spite of ${verdict.reason}`, details);
     }
     const { files = inputs.files, size = inputs.size } = expected.inputs ?? {};
     if (files !== inputs.files || size !== inputs.size)
@@ -111,10 +115,19 @@ export class Judge {
     if (verdict.kind === "applies" && run.status === "planned") throw new Fault("waits without need", run.hold_reason);
     if (expected.isTrigger && run.status === "planned" && !run.hold_reason) throw new Fault("waits without a reason");
     if (expected.isTrigger) this.history.note(`verdict: ${verdict.kind}`, verdict.reason ? ` (${verdict.reason})` : "");
+    if (expected.isAnnounced !== undefined) this.#compareAnnouncement(run, expected.isAnnounced, verdict, effects);
 
-    const movesObjects = changes.some((change) => change.previous_address !== undefined);
     const upload = this.#uploadOf(run, inputs.files, expected);
-    return { ...expected, inputs, upload, verdict, movesObjects, tier: String(variables.tier.value) };
+    // No other variable changes while a run is waiting to be judged.
+    const values = { ...model.values, upstream: variables.upstream.value };
+    return { ...expected, ...effects, inputs, upload, isUploaded, verdict, values };
+  }
+
+  #compareAnnouncement({ status, hold_reason: holdReason }, isAnnounced, { kind, reason }, { onlyUpdates }) {
+    if (status === "planned" && !isAnnounced)
+      throw new Fault("waits after a merge without an announcement", holdReason);
+    if (status !== "planned" && isAnnounced) throw new Fault("announces a wait that does not come");
+    this.history.note(`verdict of a merge${onlyUpdates ? " of updates" : ""}: ${kind}`, reason ? ` (${reason})` : "");
   }
 
   /** The ID of a commit, or of a client's upload, is first seen in its run. */
@@ -137,4 +150,12 @@ export class Judge {
     this.history.note("-> needs rounds");
     this.history.model.leave({ inputs: { files }, mayApply: false });
   }
+}
+
+/** What the `resource_changes` of a plan do. */
+function effectsOf(changes) {
+  const actions = changes.flatMap(({ change }) => change.actions);
+  const movesObjects = changes.some((change) => change.previous_address !== undefined);
+  const onlyUpdates = !movesObjects && actions.every((action) => ["no-op", "read", "update"].includes(action));
+  return { movesObjects, onlyUpdates, destroys: actions.includes("delete") };
 }

@@ -1,11 +1,14 @@
-// Usage: node oracles/approvals/oracle.mjs [--seeds=300] [--first-seed=1] [--triggers=2] [--build=DIRECTORY]
+// Usage: node oracles/approvals/oracle.mjs [--seeds=300] [--first-seed=1] [--triggers=2] [--build=DIRECTORY] [SEED...]
 //
-// Three roles upload, decline, target, import, destroy, save plans, edit variables and more (actions.mjs), and a run trigger
+// Three roles upload, decline, target, import, destroy, save plans, rotate keys and more (actions.mjs), and a run trigger
 // fires in between. No unattended apply may undo a person's decision, none may wait if nobody has decided anything, and
 // `-auto-approve` may confirm no held run. model.mjs says which case a run is.
 //
-// Every fourth seed has a repository. To save processor time, the seeds of a batch share that repository and the workspace
-// that triggers them. `--build` names a built clone of another commit. Needs PostgreSQL, and `gitea` on the PATH.
+// Every third seed has a repository, in which a reviewed change of another root is merged after each trigger. Its comment must
+// announce exactly the waits. Another third uploads a second root with its own. To save processor time, the seeds of a batch
+// share the repository and the workspace that triggers them.
+//
+// `--build` names a built clone of another commit. Needs PostgreSQL, and `gitea` on the PATH.
 // Some teams use Terraform as their client, if it is on the PATH.
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -14,13 +17,14 @@ import { createLandformClient, clients as realClients } from "../../tests/kit/de
 import { Deployment, organization, range, smallConfiguration, until } from "../../tests/kit/deployment/deployment.mjs";
 import { startGitea } from "../../tests/kit/servers/gitea.mjs";
 import { isOnPath } from "../../tests/kit/servers/loopback.mjs";
-import { codeOf } from "./code.mjs";
-import { commitOf, History } from "./history.mjs";
+import { History } from "./history.mjs";
 import { Fault } from "./judge.mjs";
+import { Repository } from "./repository.mjs";
 
 const text = (initial) => ({ type: "string", default: String(initial) });
 const ownBuild = fileURLToPath(new URL("../..", import.meta.url));
-const { values: flags } = parseArgs({
+const { values: flags, positionals } = parseArgs({
+  allowPositionals: true,
   options: {
     seeds: text(300),
     "first-seed": text(1),
@@ -28,7 +32,7 @@ const { values: flags } = parseArgs({
     build: text(ownBuild),
   },
 });
-const batchSize = 30;
+const batchSize = 15;
 
 const { launcher, startJobPool } = await import(
   pathToFileURL(path.resolve(flags.build, "oracles/catch-up/job-pool.mjs"))
@@ -63,7 +67,8 @@ const counts = new Map();
 const count = (name) => counts.set(name, (counts.get(name) ?? 0) + 1);
 let faults = 0;
 
-const seeds = range(Number(flags.seeds)).map((index) => Number(flags["first-seed"]) + index);
+const consecutiveSeeds = range(Number(flags.seeds)).map((index) => Number(flags["first-seed"]) + index);
+const seeds = positionals.length > 0 ? positionals.map(Number) : consecutiveSeeds;
 for (let start = 0; start < seeds.length; start += batchSize) {
   const batch = seeds.slice(start, start + batchSize);
   await playBatch(batch);
@@ -76,25 +81,25 @@ process.exit(faults === 0 ? 0 : 1);
 
 async function playBatch(batch) {
   const histories = new Set(batch.map((seed) => new History(seed, { deployment, clients, count })));
-  const textsOf = (revision) => codeOf(commitOf(revision), deployment.directory);
-  const repository = await gitea.createRepository(owner, `infra-${batch[0]}`, textsOf(0));
+  const repository = await Repository.create(deployment, { gitea, owner, connection }, batch[0]);
+  const withRepository = (step) => inEach(histories, async (each) => each.model.hasRepository && step(each));
   const upstream = await deployment.createWorkspace(`upstream-${batch[0]}`, deployment.pack(smallConfiguration));
   await setOutput(0);
-  await inEach(histories, (each) =>
-    each.setUp(upstream.id, { identifier: repository.fullName, "oauth-token-id": connection }),
-  );
+  await inEach(histories, (each) => each.setUp(upstream.id, repository));
   for (let generation = 1; generation <= Number(flags.triggers); generation++) {
-    await repository.commit("main", textsOf(generation));
-    for (const each of histories) if (each.model.hasRepository) each.expectCommit(generation);
+    const pushed = await repository.pushShop(generation);
+    await withRepository((each) => each.expectCommit(pushed, generation));
     await inEach(histories, (each) => each.act());
     await setOutput(generation);
     const runId = await deployment.queueRun(upstream, { generation });
     await until(() => deployment.eventTime(runId, "applied"));
-    await inEach(histories, async (each) => {
-      await each.judgeTrigger();
-      if (generation === Number(flags.triggers)) console.error(`seed ${each.seed} agrees: ${each.steps.join(", ")}`);
-    });
+    await inEach(histories, (each) => each.judgeTrigger(generation));
+    const readme = await repository.pushReadme(generation);
+    await withRepository((each) => each.prepareMerge(readme));
+    const merge = await repository.mergeNetwork(generation);
+    await withRepository((each) => each.judgeMerge(merge));
   }
+  for (const { seed, steps } of histories) console.error(`seed ${seed} agrees: ${steps.join(", ")}`);
 }
 
 function setOutput(value) {

@@ -3,29 +3,51 @@ import { createHash } from "node:crypto";
 import fs from "node:fs";
 import path from "node:path";
 import { organization, until } from "../../tests/kit/deployment/deployment.mjs";
-import { backendOf, codeOf } from "./code.mjs";
+import { writeFiles } from "../../tests/kit/directories.mjs";
+import { backendOf, codeOf, inDirectory } from "./code.mjs";
+import { variableKinds } from "./model.mjs";
 
 const link = (id) => ({ data: { id } });
 const patienceMs = 600_000;
 
 export class Workspace {
   hasOutage = false;
+  /** The revision of a second root in the uploads, which this workspace does not read. */
+  otherRoot = 0;
   #secrets = {};
-  #tierId;
+  #variableIds = {};
   #isInitialized = false;
 
-  /** `backend` is `cloud` or `remote`, and `client` runs the team's commands. */
-  constructor(deployment, { name, backend, client }) {
-    Object.assign(this, { deployment, name, backend, client });
+  /** `backend` is `cloud` or `remote`, and `client` runs the team's commands. With `hasOtherRoot`, its code is in `shop`. */
+  constructor(deployment, { name, backend, client, hasOtherRoot }) {
+    Object.assign(this, { deployment, name, backend, client, hasOtherRoot });
     this.home = path.join(deployment.directory, `home-${name}`);
     this.root = path.join(this.home, "root");
   }
 
-  async create(upstreamId, repository) {
+  async create(upstreamId, repository, settings) {
     const { deployment, name } = this;
-    const attributes = { name, "auto-apply-run-trigger": true, "vcs-repo": repository };
+    const attributes = {
+      name,
+      "auto-apply-run-trigger": true,
+      "vcs-repo": repository?.settings,
+      "working-directory": this.hasOtherRoot ? "shop" : "",
+      ...settings,
+    };
+    this.network = repository?.network;
     this.id = (await deployment.api(`/organizations/${organization}/workspaces`, { attributes })).id;
-    await deployment.api(`/workspaces/${this.id}/run-triggers`, { relationships: { sourceable: link(upstreamId) } });
+    await this.addTrigger(upstreamId);
+  }
+
+  addTrigger(sourceId) {
+    return this.deployment.api(`/workspaces/${this.id}/run-triggers`, {
+      relationships: { sourceable: link(sourceId) },
+    });
+  }
+
+  update(attributes) {
+    const body = JSON.stringify({ data: { attributes } });
+    return this.deployment.request(`/api/v2/workspaces/${this.id}`, { method: "PATCH", body });
   }
 
   /** The token of somebody with `role`. */
@@ -58,8 +80,8 @@ export class Workspace {
   /** Resolves to `{ code, output }`. `options` are those of a client. */
   async command(files, args, options) {
     const { deployment, home, root } = this;
-    fs.mkdirSync(root, { recursive: true });
-    for (const [name, text] of Object.entries(this.#textsOf(files))) fs.writeFileSync(path.join(root, name), text);
+    writeFiles(root, this.#textsOf(files));
+    const directory = this.hasOtherRoot ? path.join(root, "shop") : root;
     const env = {
       PATH: process.env.PATH,
       HOME: home,
@@ -69,7 +91,7 @@ export class Workspace {
       LANDFORM_DIALECT: "terraform",
       TF_CLI_ARGS: "-no-color",
     };
-    const run = (each, more) => this.client({ args: each, directory: root, env, ...more });
+    const run = (each, more) => this.client({ args: each, directory, env, ...more });
     if (!this.#isInitialized) {
       const credentials = `credentials "${deployment.host}" { token = "${deployment.token}" }\n`;
       fs.writeFileSync(path.join(home, ".terraformrc"), credentials);
@@ -100,15 +122,19 @@ export class Workspace {
     return (await this.deployment.request(`/app/${organization}/${this.name}`, { headers: { cookie } })).content;
   }
 
-  async setTier(value) {
+  /** Without a `value`, the variable is deleted. */
+  async setVariable(key, value) {
     const route = `/workspaces/${this.id}/vars`;
-    const data = { attributes: { key: "tier", value, category: "terraform" } };
-    if (this.#tierId === undefined) this.#tierId = (await this.deployment.api(route, data)).id;
-    else
-      await this.deployment.request(`/api/v2${route}/${this.#tierId}`, {
-        method: "PATCH",
-        body: JSON.stringify({ data }),
-      });
+    // Plans hide every text that equals a secret, so a secret must differ from the other values.
+    const text = variableKinds[key].sensitive ? `example-secret-${value}` : value;
+    const data = { attributes: { key, value: text, ...variableKinds[key] } };
+    const id = this.#variableIds[key];
+    if (id === undefined) this.#variableIds[key] = (await this.deployment.api(route, data)).id;
+    else {
+      const options = value === undefined ? { method: "DELETE" } : { method: "PATCH", body: JSON.stringify({ data }) };
+      await this.deployment.request(`/api/v2${route}/${id}`, options);
+    }
+    if (value === undefined) delete this.#variableIds[key];
   }
 
   setOutage(isOn) {
@@ -139,9 +165,11 @@ export class Workspace {
     await deployment.api(`/workspaces/${id}/actions/unlock`, {});
   }
 
-  /** The oldest run that is not among `knownIds`. */
+  /** The oldest run that is not among `knownIds`, with its `commit`. The plans of pull requests are left out. */
   async firstRunExcept(knownIds) {
-    const query = "SELECT * FROM runs WHERE workspace_id = $1 AND id <> ALL($2) ORDER BY position LIMIT 1";
+    const query = `SELECT *, (SELECT ingress ->> 'commit' FROM configurations WHERE id = configuration_id) AS commit
+      FROM runs WHERE workspace_id = $1 AND id <> ALL($2) AND (kind <> 'speculative' OR creator_token_id IS NOT NULL)
+      ORDER BY position LIMIT 1`;
     return (await this.deployment.rows(query, this.id, knownIds))[0];
   }
 
@@ -161,9 +189,11 @@ export class Workspace {
 
   #textsOf(files) {
     const { deployment, backend, name } = this;
-    return {
-      ...codeOf(files, deployment.directory),
+    const own = {
+      ...codeOf(files, deployment.directory, this.network),
       ...backendOf(backend, { host: deployment.host, organization, name }),
     };
+    if (!this.hasOtherRoot) return own;
+    return { ...inDirectory("shop", own), "billing/main.tf": `output "budget" { value = ${this.otherRoot} }\n` };
   }
 }

@@ -12,11 +12,11 @@ it.skipIf(!havePostgres || !haveGitea)(
   "applies by itself exactly what has been approved (needs PostgreSQL and Gitea)",
   { timeout: 1_200_000 },
   async ({ signal }) => {
-    // Every fourth seed has a repository.
-    const args = [oracle, "--seeds=4", "--triggers=1"];
+    // One merge applies, and another waits after an import. The third team removes a key, and declines an edit.
+    const args = [oracle, "--triggers=1", "2004", "2007", "2014"];
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { signal }).catch(
       (failure) => failure,
     );
-    expect(stdout, stderr).toMatch(/^trigger: 4$.*^4 histories, 0 faults$/ms);
+    expect(stdout, stderr).toMatch(/^merge: 2$.*^trigger: 3$.*^3 histories, 0 faults$/ms);
   },
 );

@@ -13,7 +13,7 @@ import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import pg from "pg";
-import { temporaryDirectory } from "../directories.mjs";
+import { temporaryDirectory, writeFiles } from "../directories.mjs";
 import { freePort } from "../servers/ports.mjs";
 import { postgresProgram, startPostgres } from "../servers/postgres.mjs";
 import { startRelay } from "../servers/relay.mjs";
@@ -242,7 +242,7 @@ export class Deployment {
   /** An archive of `files`, which maps names to texts. */
   pack(files) {
     const directory = fs.mkdtempSync(path.join(this.directory, "upload-"));
-    for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), text);
+    writeFiles(directory, files);
     return execFileSync("tar", ["-czf", "-", "-C", directory, ...Object.keys(files)], { maxBuffer: Infinity });
   }
 
