@@ -304,6 +304,22 @@ ${tables.join("")}}
     expect(server.query("SELECT count(*) FROM state_versions WHERE id = 'ancient'").trim()).toBe("1");
   });
 
+  it("keeps the files of a declined plan until the next approval", async () => {
+    server.query(`
+      INSERT INTO workspaces (id, organization, name, approved_run_id, project_id)
+        SELECT 'rotated', 'org', 'rotated', 'yes', id FROM projects WHERE organization = 'org';
+      INSERT INTO configurations (id, workspace_id, status, is_speculative, queues_run, archive, created_at)
+        SELECT id, 'rotated', 'uploaded', false, false, 'x', now() - interval '9 days'
+        FROM unnest('{earlier-no, yes, no, look}'::text[]) id;
+      INSERT INTO runs (id, workspace_id, configuration_id, kind, options, variables, auto_apply, message, created_by, workflow_id, ended_at, variable_digests)
+        SELECT id, 'rotated', id, 'apply', '{}', '', false, '', '', id, now() - hours * interval '1 hour', digests::jsonb
+        FROM (VALUES ('earlier-no', 3, '{}'), ('yes', 2, '{}'), ('no', 1, '{}'), ('look', 1, NULL)) given (id, hours, digests);
+      UPDATE workspaces SET read_workspaces = '{}'`);
+    await cleanUp(database);
+    const kept = "configurations WHERE workspace_id = 'rotated' AND archive IS NOT NULL";
+    expect(server.query(`SELECT string_agg(id, ' ' ORDER BY id) FROM ${kept}`)).toBe("no yes\n");
+  });
+
   it("keeps the write and the refusal that make a trigger wait", async () => {
     server.query(`
       INSERT INTO workspaces (id, organization, name, state_version_id, approved_run_id, project_id)

@@ -269,9 +269,9 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
   });
 
   /** Finish the unfinished plans with a change, as a job would. */
-  async function finishPlans(site) {
+  async function finishPlans(site, counts = {}) {
     const database = site.database();
-    const summary = { add: 1, change: 0, destroy: 0, import: 0, forget: 0 };
+    const summary = { add: 1, change: 0, destroy: 0, import: 0, forget: 0, ...counts };
     const outcome = {
       kind: "planned",
       hasChanges: true,
@@ -287,14 +287,26 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
     await site.check();
   }
 
-  async function commentOfPlan(site, files) {
+  async function commentOfPlan(site, files, counts) {
     const branch = `change-${site.model.nextId()}`;
     await site.model.commit(branch, files, { from: "main" });
     const pull = await site.model.openPull(branch);
     await site.check();
-    await finishPlans(site);
+    await finishPlans(site, counts);
     return site.model.comments.find((comment) => comment.pull === pull).body;
   }
+
+  it("announces hold-destructive-plans only where a merge would apply by itself", async () => {
+    const site = await createSite();
+    const update = site.database().query.updateTable("workspaces");
+    await update.set({ notes: { "hold-destructive-plans": true } }).execute();
+    await update.set({ autoApply: false }).where("name", "=", "b").execute();
+    const comment = await commentOfPlan(site, { "a/main.tf": "# new", "b/main.tf": "# new" }, { destroy: 1 });
+    expect(comment.split("\n").filter((line) => line.includes("Waits for a person"))).toEqual([
+      "**Waits for a person after the merge:** `a`. The plan destroys or replaces 1 object, and a has hold-destructive-plans turned on.",
+    ]);
+    expect(await commentOfPlan(site, { "a/other.tf": "" })).not.toContain("Waits for a person");
+  });
 
   it("applies nothing by itself while a workspace that it depends on has failed, and says so", async () => {
     const site = await createSite();

@@ -1,6 +1,13 @@
 import { expect, it } from "vitest";
-import { archiveOf } from "../../../../../../tests/support/run-server.js";
+import { writeArchive } from "../../archive/write-archive.js";
 import { compareFilesOfWorkspace } from "./compare-files.js";
+
+/** A file is a text, and a link is a header. */
+const archiveOf = (files) =>
+  writeArchive(async (add) => {
+    for (const [name, entry] of Object.entries(files))
+      await (typeof entry === "string" ? add({ name }, Buffer.from(entry)) : add({ name, ...entry }));
+  });
 
 const call = (source) => `module "m" {\n  source = "${source}"\n}\n`;
 const repository = { "shop/main.tf": "", "shop/size.txt": "1", "billing/main.tf": "", "modules/db/main.tf": "" };
