@@ -49,7 +49,7 @@ export class Cluster {
       if (kind === "check") return { ...this.#check(settings), id: "check" };
       for (const id of [settings.node, settings.template])
         if (id && !(id in this.data.objects)) throw new Error(`${id} does not exist.`);
-      const id = `<${++this.data.serial}>`;
+      const id = `#${++this.data.serial}#`;
       return this.#store({ ...settings, kind, id });
     });
   }
@@ -81,7 +81,7 @@ export class Cluster {
       return `${nameOf(object)}: ${JSON.stringify(Object.entries(settings).sort(([a], [b]) => a.localeCompare(b)))}`;
     });
     const named = (id) => (id in this.data.objects ? nameOf(this.data.objects[id]) : "something deleted");
-    return [...lines, `outputs: ${JSON.stringify(outputs)}`].map((line) => line.replaceAll(/<\d+>/g, named)).sort();
+    return [...lines, `outputs: ${JSON.stringify(outputs)}`].map((line) => line.replaceAll(/#\d+#/g, named)).sort();
   }
 
   async #call(operation, kind, { member, role, scope }, perform) {
