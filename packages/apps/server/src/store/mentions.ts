@@ -26,12 +26,11 @@ export async function findMentions(
   ids: readonly string[],
 ): Promise<readonly Mention[]> {
   const finders = { "run-": findRunMentions, "sv-": findStateMentions, "cv-": findUploadMentions };
-  const found: Mention[] = [];
-  for (const [prefix, find] of Object.entries(finders)) {
+  const found = Object.entries(finders).flatMap(([prefix, find]) => {
     const ofKind = ids.filter((id) => id.startsWith(prefix));
-    if (ofKind.length > 0) found.push(...(await find(store, organization, ofKind)));
-  }
-  return found;
+    return ofKind.length === 0 ? [] : find(store, organization, ofKind);
+  });
+  return (await Promise.all(found)).flat();
 }
 
 const workspace = sql<Origin["workspace"]>`jsonb_build_object('id', workspaces.id, 'name', workspaces.name)`.as(

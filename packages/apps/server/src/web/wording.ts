@@ -37,17 +37,17 @@ export async function loadWording(
   };
   const typed = (text: string): Html =>
     html`${text.split(aroundIds).map((part) => link(part, knowledge.mentions.get(part)))}`;
-  const show = (phrase: Phrase): Html =>
+  const show = (phrase: Phrase, showText: (text: string) => Html | string = typed): Html =>
     html`${phrase.map((part) => {
       if (part instanceof Date) return time(part);
-      return typeof part === "string" ? typed(part) : link(part.text, part.mention);
+      return typeof part === "string" ? showText(part) : link(part.text, part.mention);
     })}`;
   return {
     title: (run) => plainText(titleOf(run, knowledge)),
     linkedTitle: (run) => show(titleOf(run, knowledge)),
     message: (text) => plainText(messageInWords(text, knowledge)),
     linkedMessage: (text) => show(messageInWords(text, knowledge)),
-    reason: (text) => show(inWords(text, knowledge)),
+    reason: (text) => show(inWords(text, knowledge), String),
     typed,
   };
 }

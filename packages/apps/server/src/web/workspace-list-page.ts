@@ -76,26 +76,19 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
     listProjects(database, organization),
   ]);
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
-  const [listed, reasons] = await Promise.all([
-    withCurrentRuns(database, page.items),
+  const [{ listed, wording }, reasons, restoreNotice] = await Promise.all([
+    withRunsInWords(request, page.items),
     behindReasons(
       database,
       page.items.filter((workspace) => staysBehind(workspace) && may(token, "read", { workspace })),
       token,
     ),
-  ]);
-  const holdOf = (workspace: Workspace, run: Run | undefined): string | undefined => {
-    const summary = holdSummary(run);
-    return summary && may(token, "read", { workspace }) ? summary : undefined;
-  };
-  const wording = await loadWording(request, organization, [
-    ...triggerMessagesOf(listed.flatMap(([, run]) => run ?? [])),
-    ...listed.map(([workspace, run]) => holdOf(workspace, run)),
+    restoreHoldNotice(request),
   ]);
   const firstSteps = html`There is no workspace yet. <code>init</code> creates the one that a <code>cloud</code> block names.`;
   const section = (heading: string | false, entries: typeof listed): Html => {
     const rows = entries.map(([workspace, run]) => {
-      const current = currentRunCell(run, holdOf(workspace, run), reasons.get(workspace.id), wording);
+      const current = currentRunCell(run, holdOf(request, workspace, run), reasons.get(workspace.id), wording);
       return rowOf(workspace, run, isHalfApplied(workspace), current, projects);
     });
     const whenEmpty = record.workspaceCount === 0 ? firstSteps : "No workspace matches.";
@@ -109,13 +102,28 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
   const body = html`<div class="heading">
       <h1>Workspaces <span class="muted">${page.total}</span></h1>${creationForm(request, projects, query)}
     </div>
-    ${await restoreHoldNotice(request)}
+    ${restoreNotice}
     ${record.workspaceCount > 0 && html`${statusTiles(query, counts)}${filterForm(request, query, projects)}`}
     ${urgent.length > 0 && section("Needs attention", urgent)}
     ${urgent.length === 0 ? section(false, others) : others.length > 0 && section("Everything else", others)}
     ${pager(request, page)}`;
   return sendOrganizationTab(request, "Workspaces", body);
 });
+
+/** The current runs, and the words for their titles and reasons. No query is made for a single row. */
+async function withRunsInWords(request: OrganizationPageRequest, workspaces: readonly Workspace[]) {
+  const listed = await withCurrentRuns(request.database, workspaces);
+  const wording = await loadWording(request, request.organization, [
+    ...triggerMessagesOf(listed.flatMap(([, run]) => run ?? [])),
+    ...listed.map(([workspace, run]) => holdOf(request, workspace, run)),
+  ]);
+  return { listed, wording };
+}
+
+function holdOf({ token }: OrganizationPageRequest, workspace: Workspace, run: Run | undefined): string | undefined {
+  const summary = holdSummary(run);
+  return summary && may(token, "read", { workspace }) ? summary : undefined;
+}
 
 /** Tags are separated by commas, and each is a name or `KEY=VALUE`. */
 function filterOf({ name, project, tag, sort }: ListQuery): WorkspaceFilter {
