@@ -9,7 +9,7 @@ import type { Workspace } from "../store/workspaces.js";
 import { hidden } from "./api-forms.js";
 import { statusBadge } from "./describe.js";
 import { type Html, notice, time } from "./layout.js";
-import { idLinker } from "./link-ids.js";
+import { loadWording } from "./wording.js";
 import type { RunPageRequest } from "./workspace-frame.js";
 
 /** Says which files a new run gets. If the newest upload has not been applied, the visitor chooses. */
@@ -33,12 +33,13 @@ export async function configurationField(store: Store, workspace: Workspace): Pr
 
 /** Says whose upload a run uses. */
 export async function uploadLine(request: RunPageRequest, configuration: Configuration): Promise<Html | false> {
-  const { database, run } = request;
+  const { database, workspace, run } = request;
   const { id, ingress } = configuration;
   if (ingress !== null) return false;
   const firstId = (await firstRunOfConfiguration(database, id)) ?? run.id;
-  const firstRun = firstId !== run.id && html` First used in ${(await idLinker(request, [firstId]))(firstId)}.`;
-  return notice("neutral", html`${originOf(configuration)}${firstRun}`);
+  if (firstId === run.id) return notice("neutral", originOf(configuration));
+  const wording = await loadWording(request, workspace.organization, [firstId]);
+  return notice("neutral", html`${originOf(configuration)} First used in ${wording.reason(firstId)}.`);
 }
 
 async function describeUpload(store: Store, upload: Configuration): Promise<Html> {
