@@ -107,7 +107,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
   const journal = request.onStart?.(storable(start));
-  journal?.expect?.(() => rollouts?.operations(graph) ?? plannedOperations(graph), context.parallelism);
+  journal?.expect?.(() => rollouts?.operations(built) ?? plannedOperations(graph), context.parallelism);
   const drain = new Drain(context.drain, plan, () => findTiedChanges({ config, dialect, plan, schemas }));
   const interruptions = [context.signal, journal?.halted].filter((signal) => signal !== undefined);
   const interrupted = AbortSignal.any(interruptions);

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { pass, startApply } from "../../../../../tests/support/journaled-apply.js";
+import { finish, pass, startApply } from "../../../../../tests/support/journaled-apply.js";
 import { recoverySettings } from "./recovery-settings.js";
 
 /** An apply whose journal is in its snapshots, just after the first of them. */
@@ -42,4 +42,17 @@ it("repeats a failed write of a large state without the longer wait", async () =
   faults.writeErrors = undefined;
   await pass(2200);
   expect(serial()).toBeGreaterThan(4);
+});
+
+it("proves once that an unchanged state can be written, and returns the failure", async () => {
+  const { snapshots, manager, faults, serial } = await startApply({ settings: { remoteJournal: "off" } });
+  const { state } = manager;
+  const prove = () => finish(snapshots.writeProven(() => state));
+  faults.writeErrors = [{ severity: "error", summary: "Failed to save state", detail: "" }];
+  expect(await prove()).toEqual(faults.writeErrors);
+  faults.writeErrors = undefined;
+  expect(await prove()).toEqual([]);
+  const proven = serial();
+  await prove();
+  expect([proven > 3, serial()]).toEqual([true, proven]);
 });

@@ -62,6 +62,7 @@ export class SnapshotWriter {
   /** The serial of the last write, even if it failed. */
   #attemptedSerial = 0;
   #hasWrittenEmpty = false;
+  #needsProof = false;
 
   constructor(manager: StateManager, store: StateStore, options: SnapshotOptions) {
     this.#manager = manager;
@@ -89,6 +90,7 @@ export class SnapshotWriter {
     this.#snapshot = () => priorState;
     this.#firstSerial = this.#manager.serial;
     this.#changes = 0;
+    this.#needsProof = false;
     this.#isStopped = false;
   }
 
@@ -110,13 +112,20 @@ export class SnapshotWriter {
   }
 
   /** Write a snapshot as soon as the store's rate allows. Undefined if the apply ends first. */
-  writeSoon(snapshot = this.#snapshot): Promise<readonly Diagnostic[] | undefined> {
+  writeSoon(): Promise<readonly Diagnostic[] | undefined> {
     if (this.#isStopped) return Promise.resolve(undefined);
-    this.#snapshot = snapshot;
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
       this.reschedule();
     });
+  }
+
+  /** Like `writeSoon`. The first such snapshot of an apply is written even if it is unchanged, to prove that writes work. */
+  writeProven(snapshot: () => State): Promise<readonly Diagnostic[] | undefined> {
+    if (this.#isStopped) return Promise.resolve(undefined);
+    this.#snapshot = snapshot;
+    this.#needsProof = true;
+    return this.writeSoon();
   }
 
   /** Store the empty state of a workspace that has none. It keeps serial 0, so saved plans stay valid. */
@@ -239,9 +248,10 @@ export class SnapshotWriter {
     this.#manager.setState(state);
     if (prepared !== undefined) this.#manager.setJournal(prepared.carried);
     const countsSteps = this.#options.dialect.name === "terraform" && this.#store.writesUnchanged;
+    const lacksProof = this.#needsProof && this.#manager.storedSerial <= this.#firstSerial;
     const diagnostics = await this.#manager.persist({
       // The first snapshot of an apply has serial 1, even if that apply created nothing.
-      raisesSerial: this.#hasWrittenEmpty && this.#manager.storedSerial === 0,
+      raisesSerial: lacksProof || (this.#hasWrittenEmpty && this.#manager.storedSerial === 0),
       minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
       onWrite: (serial, file) => {
         this.#attemptedSerial = serial;

@@ -218,7 +218,7 @@ export class StateSession {
 
   /** Write an intermediate snapshot whatever the settings, and wait for it. */
   async storeNow(snapshot: () => State): Promise<readonly Diagnostic[]> {
-    return (await this.#snapshots.writeSoon(snapshot)) ?? [sessionClosed];
+    return (await this.#snapshots.writeProven(snapshot)) ?? [sessionClosed];
   }
 
   /** Count a finished change towards the serial. */

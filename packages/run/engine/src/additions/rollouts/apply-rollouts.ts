@@ -8,10 +8,11 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { callsProvider, operationAt } from "../../walk/apply/planned-operations.js";
 import type { Walk } from "../../walk/walk.js";
 import { cutGraph } from "./cut-graph.js";
+import { withDroppedReads } from "./dropped-reads.js";
 import { EarlyArguments } from "./early-arguments.js";
 import { findFleets } from "./fleets.js";
 import { InstanceValues } from "./instance-values.js";
-import { dropRead, keepFailures, storedReads, withMarks } from "./marks.js";
+import { dropRead, keepFailures, readsOf, storedReads, withFailedReadsDropped, withMarks } from "./marks.js";
 import type { WavePhase } from "./phases.js";
 import { failedGate, notStored, unmarkedFailure } from "./stop-errors.js";
 import { makeTimetable, type Timetable } from "./timetable.js";
@@ -24,8 +25,8 @@ export interface RolloutApply {
   readonly start: State;
   /** Takes the place of the one walk. */
   readonly walk: (walking: Walk<Vertex>, host: WaveHost, diags: DiagnosticList) => Promise<void>;
-  /** The provider calls of `graph` in the order of the waves. Undefined without waves. */
-  readonly operations: (graph: Graph<Vertex>) => readonly ProviderOperation[] | undefined;
+  /** The provider calls in the order of the waves. Undefined without waves. */
+  readonly operations: (built: BuiltApplyGraph) => readonly ProviderOperation[] | undefined;
 }
 
 /** What the waves need from the apply around them. */
@@ -40,18 +41,20 @@ export interface WaveHost {
 }
 
 export function prepareRollouts(plan: Plan, start: State): RolloutApply {
-  const all = findFleets(plan.lifecycleRules ?? [], plan.changes);
+  const all = findFleets(plan.lifecycleRules ?? [], withDroppedReads(plan));
   const fleets = plan.rollouts === undefined ? [] : rollingFleets(all, plan);
   let timetable: Timetable | undefined;
-  const timetableOf = (graph: Graph<Vertex>): Timetable => (timetable ??= makeTimetable(graph, fleets, plan));
+  const timetableOf = (built: BuiltApplyGraph): Timetable => (timetable ??= makeTimetable(built, fleets, plan));
   return {
     start: withMarks(start, all, fleets, plan),
     async walk(walking, host, diags) {
-      const { graph } = host.built;
-      await (fleets.length === 0 ? host.walk(graph, walking) : walkInWaves(timetableOf(graph), walking, host, diags));
-      keepFailures(all, host.run);
+      const { built, run } = host;
+      const marking = { ...walking, execute: withFailedReadsDropped(walking.execute, all, run) };
+      if (fleets.length === 0) await host.walk(built.graph, marking);
+      else await walkInWaves(timetableOf(built), marking, host, diags);
+      keepFailures(all, run);
     },
-    operations: (graph) => (fleets.length === 0 ? undefined : operationsOf(timetableOf(graph))),
+    operations: (built) => (fleets.length === 0 ? undefined : operationsOf(timetableOf(built))),
   };
 }
 
@@ -85,7 +88,7 @@ async function walkInWaves(
 /** Mark the members as unfinished in the stored state, so that any later run finds them. False if the wave must not start. */
 async function startWave(wave: WavePhase, { run, store, mayGoOn }: WaveHost, diags: DiagnosticList): Promise<boolean> {
   if (!mayGoOn()) return false;
-  const reads = storedReads(wave.members, run.plan);
+  const reads = storedReads(readsOf(wave.members), run.plan);
   for (const read of reads) dropRead(read, run);
   const problems = await store();
   if (hasErrors(problems)) diags.add(notStored(wave, problems));

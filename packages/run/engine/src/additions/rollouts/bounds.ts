@@ -24,10 +24,20 @@ export interface Bounds {
 export const noPhase = -1;
 export const neverNeeded = 2 ** 31 - 1;
 
-/** `gateNeeds` has the phase of the first gate that needs a step. */
-export function findBounds(roled: RoledGraph, gateNeeds: ReadonlyMap<number, number>): Bounds {
+/** The first gate that waits for a step. */
+export interface GateNeed {
+  readonly phase: number;
+  /** The gate uses no value of the step, so it does without the step if that has to wait for later members. */
+  readonly isOnlyOrder: boolean;
+}
+
+export function findBounds(roled: RoledGraph, gateNeeds: ReadonlyMap<number, GateNeed>): Bounds {
   const order = topologicalOrder(roled.graph);
-  return { order, earliest: earliestPhases(roled, order), latest: latestPhases(roled, order, gateNeeds) };
+  const earliest = earliestPhases(roled, order);
+  const binding = [...gateNeeds].filter(
+    ([index, { phase, isOnlyOrder }]) => !isOnlyOrder || (earliest[index] ?? noPhase) < phase,
+  );
+  return { order, earliest, latest: latestPhases(roled, order, new Map(binding)) };
 }
 
 /**
@@ -61,10 +71,10 @@ function earliestPhases({ graph, roles }: RoledGraph, order: readonly number[]):
 function latestPhases(
   { graph, roles }: RoledGraph,
   order: readonly number[],
-  gateNeeds: ReadonlyMap<number, number>,
+  gateNeeds: ReadonlyMap<number, GateNeed>,
 ): Int32Array {
   const latest = new Int32Array(roles.length).fill(neverNeeded);
-  for (const [index, phase] of gateNeeds) latest[index] = phase;
+  for (const [index, { phase }] of gateNeeds) latest[index] = phase;
   for (const index of order.toReversed()) {
     const [vertex, role] = [graph.vertices[index], roles[index]];
     if (vertex === undefined || role === undefined) continue;

@@ -1,20 +1,10 @@
 // The plans that cannot be applied in waves, whatever their graph.
 
-import {
-  type AbsResourceInstance,
-  formatAbsResource,
-  formatAbsResourceInstance,
-  formatConfigResource,
-  matchedSteps,
-  patternCoverage,
-} from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import type { State } from "@landform/state";
-import { declaredBlocks } from "../../declared-blocks.js";
 import { objectBefore } from "../../graph/ordering/object-before.js";
-import { blockNameOf } from "../common/changed-blocks.js";
 import { disturbsObject, type Fleet, findFleets, memberAddress } from "./fleets.js";
 import { refusal } from "./refusal.js";
 import type { RollingFleet } from "./waves.js";
@@ -86,43 +76,4 @@ export function overlappingLabel(fleet: Fleet, earlier: readonly Fleet[]): Diagn
     return refusal(fleet, detail);
   }
   return undefined;
-}
-
-/** A listed data source that was read while planning, or not at all, would guard no wave. */
-export function unreadCheck(fleet: RollingFleet, plan: Plan, config: ModuleNode): Diagnostic | undefined {
-  const listed = fleet.rule.rollout?.with ?? [];
-  const reads = plan.changes.filter(({ change }) => change.action === "read");
-  const readBlocks = new Set(reads.map(blockNameOf));
-  const isSelective = plan.targets.length + plan.excludes.length > 0;
-  for (const { address, config: block, keyTypes } of declaredBlocks(config)) {
-    if (block.mode !== "data" || listed.every((pattern) => patternCoverage(pattern, address, keyTypes) === "none"))
-      continue;
-    // A listed module may have lookups that are no health checks.
-    const sample: AbsResourceInstance = {
-      module: address.module.map((name) => ({ name, key: undefined })),
-      resource: address.resource,
-      key: undefined,
-    };
-    if (listed.some((pattern) => isOfModule(matchedSteps(pattern, sample), sample))) continue;
-    const name = formatConfigResource(address);
-    const refuse = (detail: string) => refusal(fleet, `${name} is in rollout_with, but ${detail}`, block.range);
-    if (block.checkName !== undefined)
-      return refuse(
-        "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.",
-      );
-    if (readBlocks.has(name)) continue;
-    const wayOut = `Make it depend on the members, as with depends_on${isSelective ? ", and include it in what -target or -exclude select" : ""}.`;
-    if (isSelective || hasStoredRead(name, plan)) return refuse(`this apply would not read it. ${wayOut}`);
-  }
-  return undefined;
-}
-
-const isOfModule = (steps: number, { module }: AbsResourceInstance): boolean => steps > 0 && steps <= module.length;
-
-function hasStoredRead(block: string, { priorState }: Plan): boolean {
-  return [...priorState.resources.values()].some(
-    ({ module, resource, instances }) =>
-      instances.size > 0 &&
-      formatAbsResource({ module: module.map(({ name }) => ({ name, key: undefined })), resource }) === block,
-  );
 }

@@ -8,17 +8,13 @@ import type { Schemas } from "../../providers/schemas.js";
 import { callsProvider } from "../../walk/apply/planned-operations.js";
 import { connectHeirs } from "../name-waits/connect-heirs.js";
 import { noPhase } from "./bounds.js";
+import { withDroppedReads } from "./dropped-reads.js";
 import { changesObject, findFleets } from "./fleets.js";
 import { findConflict, unlistedDependents } from "./order-refusals.js";
 import { outsideTrigger } from "./outside-triggers.js";
-import {
-  ambiguousSibling,
-  overlappingLabel,
-  taintedByRound,
-  unreadCheck,
-  unsupportedFeature,
-} from "./plan-refusals.js";
+import { ambiguousSibling, overlappingLabel, taintedByRound, unsupportedFeature } from "./plan-refusals.js";
 import { makeTimetable, type Timetable } from "./timetable.js";
+import { unreadCheck } from "./unread-checks.js";
 import { type RollingFleet, rollingFleets } from "./waves.js";
 
 /** Such a plan has no conditional replacements: a wave cannot wait for a decision that needs the later members. */
@@ -34,14 +30,14 @@ export function planRollouts(
   schemas: Schemas,
   diags: DiagnosticList,
 ): readonly Rollout[] | undefined {
-  const all = findFleets(plan.lifecycleRules ?? [], plan.changes);
+  const all = findFleets(plan.lifecycleRules ?? [], withDroppedReads(plan));
   const overlaps = all.flatMap((fleet, index) => overlappingLabel(fleet, all.slice(0, index)) ?? []);
   diags.addAll([...overlaps, ...taintedByRound(plan)]);
   const fleets = rollingFleets(all, plan);
   if (diags.hasErrors || fleets.length === 0) return undefined;
-  const graph = buildApplyGraph(context, plan, schemas, diags, { connectHeirs })?.graph;
-  if (graph === undefined) return undefined;
-  const timetable = makeTimetable(graph, fleets, plan);
+  const built = buildApplyGraph(context, plan, schemas, diags, { connectHeirs });
+  if (built === undefined) return undefined;
+  const timetable = makeTimetable(built, fleets, plan);
   const unsupported = fleets.map((fleet) => unsupportedFeature(fleet, plan)).find((found) => found !== undefined);
   const obstacle = unsupported ?? findConflict(timetable);
 

@@ -54,6 +54,15 @@ const cases = [
     says: /would not read it.*-target/,
   },
   {
+    name: "a check that needs a new dependent of the members",
+    main:
+      nodes +
+      counted("list", "value = test_object.n[*].id", 'var.v == "1" ? 0 : 1') +
+      'data "test_data" "c" { name = join(",", test_object.list[*].id) }',
+    rules: rule("data.test_data.c"),
+    says: /A health check needs test_object.list\[0\]/,
+  },
+  {
     name: "a rollout that depends on a later one",
     main: nodes + counted("w", "value = test_object.n[*].id"),
     rules: rolloutRule("test_object.w") + rule(),
@@ -110,5 +119,16 @@ describe("a plan with one wave", () => {
   it.each(cases.slice(0, 7))("is applied despite $name", async ({ main, rules = rule() }) => {
     const fleet = await TestFleet.create(main, rules.replace("rollout = 1", "rollout = 3"));
     expect((await fleet.roll("2")).diagnostics).not.toMatch(/^error: /m);
+  });
+});
+
+it("rolls once a deleted upstream block has the rule that its refusal names", async () => {
+  const main = single("old", "") + counted("n", "fixed = var.v\n depends_on = [test_object.old]", "2");
+  const fleet = await TestFleet.create(main, rule());
+  const { diagnostics } = await fleet.roll("2", { files: { "main.tf": counted("n", "fixed = var.v", "2") } });
+  const files = { "landform.hcl": rule() + diagnostics.split("\n").at(-1) };
+  expect(await fleet.roll("2", { files })).toMatchObject({
+    log: "| destroy n0, create n0 | destroy n1, create n1, destroy old",
+    diagnostics: "",
   });
 });

@@ -227,6 +227,31 @@ describe("the order", () => {
     expect(waves).toEqual([0, 1, 2].map((key) => `sound test_object.n[${key}]`));
   });
 
+  it("resumes although the check follows a dependent that the stopped apply has destroyed", async () => {
+    const check = cluster.replace("test_object.n", "test_object.list");
+    const main = nodes + single("list", 'fixed = join(",", test_object.n[*].id)') + check;
+    const fleet = await TestFleet.create(main, rule(1, "data.test_data.cluster"));
+    await fleet.roll("2", { failing: ["create n1"] });
+    expect((await fleet.roll("2")).log).toBe(`| create n1, read cluster ${replaced("n2")}, create list, read cluster`);
+  });
+
+  it("marks a member whose read fails in a plan without waves", async () => {
+    const main =
+      updatedNodes + single("t", "value = 1") + health.replace("[test_object.n]", "[test_object.n, test_object.t]");
+    const fleet = await TestFleet.create(main, rule(1, "data.test_data.h"));
+    await fleet.roll("1", { files: { "main.tf": main.replace("value = 1", "value = 2") }, failing: ["read h2"] });
+    expect((await fleet.roll("2")).waves[0]).toBe("unfinished test_object.n[2]");
+  });
+
+  it("keeps the reads of a leaving member until its wave", async () => {
+    const main = counted("n", "value = var.v", 'var.v == "2" ? 2 : 3') + health;
+    const fleet = await TestFleet.create(main, rule(1, "data.test_data.h"));
+    await fleet.roll("2", { failing: ["read h1"] });
+    expect((await fleet.roll("3")).waves.map((wave) => wave.split(" ")[0])).toEqual(["unfinished", "sound", "sound"]);
+    await fleet.roll("2");
+    expect(formatState(fleet.state)).not.toContain("[2]");
+  });
+
   it("completes a failed first apply without waves", async () => {
     const fleet = new TestFleet({ "main.tf": nodes + attachments, "landform.hcl": rule(1, "test_object.a") });
     await fleet.roll("1", { failing: ["create n2"] });

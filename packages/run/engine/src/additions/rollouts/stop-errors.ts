@@ -4,7 +4,8 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { errorAt } from "../../diagnostics.js";
 import type { ApplyVertex, Vertex } from "../../graph/vertex.js";
-import { type Fleet, type Member, pendingReads } from "./fleets.js";
+import type { Fleet, Member } from "./fleets.js";
+import { readsOf } from "./marks.js";
 import type { Phase } from "./phases.js";
 
 /** A failed creation leaves a tainted object or none. A failed update or deletion leaves no mark in the state. */
@@ -14,7 +15,7 @@ export function leavesNoMark(vertex: Vertex): boolean {
 
 /** The error that names the members whose failure no later apply can see. */
 export function unmarkedFailure({ fleet }: Phase, failed: ReadonlySet<Member>): readonly Diagnostic[] {
-  const names = [...failed].filter((member) => pendingReads(member).length === 0).map(({ address }) => address);
+  const names = [...failed].filter((member) => readsOf([member]).length === 0).map(({ address }) => address);
   if (names.length === 0 || fleet.checks.length > 0) return [];
   const detail = `The change of ${abridge(names, 10).join(", ")} has failed, and may have taken it out of service. Without a health check, the next apply takes it for sound, and may change another member first. Repair it before you revert or edit the configuration for all members, as with -target='${names[0]}'.`;
   return [stopped(fleet, detail)];

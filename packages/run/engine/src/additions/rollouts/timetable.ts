@@ -1,6 +1,6 @@
-import type { Graph } from "@landform/dag";
 import type { Plan } from "@landform/plan";
-import type { Vertex } from "../../graph/vertex.js";
+import type { BuiltApplyGraph } from "../../graph/build-apply-graph.js";
+import { ChangedBlocks } from "../common/changed-blocks.js";
 import { type Bounds, findBounds, neverNeeded, noPhase, type RoledGraph } from "./bounds.js";
 import { findGates, type Gates } from "./gates.js";
 import { type Phase, phasesOf } from "./phases.js";
@@ -17,10 +17,11 @@ export interface Timetable extends RoledGraph, Bounds {
   readonly follows: Int32Array;
 }
 
-export function makeTimetable(graph: Graph<Vertex>, fleets: readonly RollingFleet[], plan: Plan): Timetable {
+export function makeTimetable(built: BuiltApplyGraph, fleets: readonly RollingFleet[], plan: Plan): Timetable {
+  const { graph, configVertices, input, facts } = built;
   const phases = phasesOf(fleets);
   const roled = { graph, roles: findRoles(graph, phases, plan) };
-  const gates = findGates(roled, phases);
+  const gates = findGates(roled, phases, new ChangedBlocks(plan.changes, configVertices, { ...input, facts }));
   const bounds = findBounds(roled, gates.needs);
   const { finalPhase, follows } = assignPhases(roled, bounds, phases);
   postponeDestructions(roled, bounds, finalPhase);

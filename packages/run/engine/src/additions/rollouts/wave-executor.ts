@@ -8,8 +8,6 @@ import type { CutGraph } from "./cut-graph.js";
 import type { EarlyArguments } from "./early-arguments.js";
 import type { Member } from "./fleets.js";
 import type { InstanceValues } from "./instance-values.js";
-import { dropRead } from "./marks.js";
-import { isRead } from "./roles.js";
 import { leavesNoMark, missingValue } from "./stop-errors.js";
 import type { Timetable } from "./timetable.js";
 
@@ -40,7 +38,7 @@ export function waveExecutor({ places }: CutGraph, phase: number, rolling: Rolli
         findings = { ...findings, effects: [...findings.effects, ...values.afterExpansion(vertex.resource)] };
       if (treatment === "final") return finalFindings(vertex, index, findings, rolling);
       if (vertex.kind !== "apply") return provisionalValue(findings, isGate);
-      return provisionalRead(vertex, findings, (timetable.finalPhase[index] ?? 0) > phase, run);
+      return provisionalRead(findings, (timetable.finalPhase[index] ?? 0) > phase);
     });
   };
 }
@@ -58,10 +56,9 @@ async function executeEarly(step: ApplyVertex, { early, execute }: Rolling): Pro
 function finalFindings(vertex: Vertex, index: number, findings: Findings, rolling: Rolling): Findings {
   const role = rolling.timetable.roles[index];
   if (vertex.kind === "apply" || vertex.kind === "resource") rolling.values.keep(vertex, findings);
-  if (!hasErrors(findings.diagnostics)) return findings;
-  if (role?.kind === "member" && leavesNoMark(vertex)) rolling.unmarked.add(role.member);
-  const isHealthCheck = isRead(vertex) && role?.kind !== "outside";
-  return vertex.kind === "apply" && isHealthCheck ? failedRead(vertex, findings, rolling.run) : findings;
+  if (role?.kind === "member" && leavesNoMark(vertex) && hasErrors(findings.diagnostics))
+    rolling.unmarked.add(role.member);
+  return findings;
 }
 
 /** The final evaluation reports conditions and warnings. In a gate, old objects may not fit the new expressions. */
@@ -72,15 +69,10 @@ function provisionalValue({ diagnostics, effects }: Findings, isGate: boolean): 
   };
 }
 
-function provisionalRead(read: ApplyVertex, findings: Findings, isPending: boolean, run: ApplyRun): Findings {
-  if (hasErrors(findings.diagnostics)) return failedRead(read, findings, run);
-  return { diagnostics: [], effects: findings.effects.filter(({ kind }) => kind === "instanceValue" && isPending) };
-}
-
-/** A result that fails its condition must not be stored, where it would pass for the end of a wave. */
-function failedRead({ change }: ApplyVertex, findings: Findings, run: ApplyRun): Findings {
-  dropRead(change, run);
-  return { ...findings, effects: findings.effects.filter(({ kind }) => kind !== "object") };
+/** A failure is reported in full, but no result is stored. */
+function provisionalRead({ diagnostics, effects }: Findings, isPending: boolean): Findings {
+  if (hasErrors(diagnostics)) return { diagnostics, effects: effects.filter(({ kind }) => kind !== "object") };
+  return { diagnostics: [], effects: effects.filter(({ kind }) => kind === "instanceValue" && isPending) };
 }
 
 /** A synchronous step stays synchronous, so that the walk can resolve its provider functions. */

@@ -1,0 +1,54 @@
+import { type AddressPattern, formatConfigResource, matchedSteps, moduleOf, patternCoverage } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { type DeclaredBlock, declaredBlocks } from "../../declared-blocks.js";
+import { blockNameOf } from "../common/changed-blocks.js";
+import type { Fleet } from "./fleets.js";
+import { refusal } from "./refusal.js";
+
+/** A listed data source that was read while planning, or not at all, would guard no wave. */
+export function unreadCheck(fleet: Fleet, plan: Plan, root: ModuleNode): Diagnostic | undefined {
+  const pending = new Set(plan.changes.filter(({ change }) => change.action === "read").map(blockNameOf));
+  const stored = new Set(
+    Array.from(plan.priorState.resources.values(), ({ module, resource, instances }) =>
+      instances.size === 0 ? undefined : formatConfigResource({ module: moduleOf(module), resource }),
+    ),
+  );
+  const isSelective = plan.targets.length + plan.excludes.length > 0;
+  for (const { address, config } of (fleet.rule.rollout?.with ?? []).flatMap((each) => checksIn(each, root, pending))) {
+    const name = formatConfigResource(address);
+    const refuse = (detail: string) => refusal(fleet, `${name} is in rollout_with, but ${detail}`, config.range);
+    if (config.checkName !== undefined)
+      return refuse(
+        "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.",
+      );
+    // A block without instances is turned off.
+    if (pending.has(name) || !(isSelective || stored.has(name))) continue;
+    const selecting = isSelective ? ", and include it in what -target or -exclude select" : "";
+    return refuse(`this apply would not read it. Make it depend on the members, as with depends_on${selecting}.`);
+  }
+  return undefined;
+}
+
+/** The data sources that `pattern` lists as health checks. A module with siblings or a pending read may have mere lookups too. */
+function checksIn(pattern: AddressPattern, root: ModuleNode, pending: ReadonlySet<string>): readonly DeclaredBlock[] {
+  const listed = declaredBlocks(root).filter(
+    ({ address, keyTypes }) => patternCoverage(pattern, address, keyTypes) !== "none",
+  );
+  const mayHaveLookups = listed.some(
+    ({ address, config }) => config.mode === "managed" || pending.has(formatConfigResource(address)),
+  );
+  return listed.filter(
+    (block) => block.config.mode === "data" && !(mayHaveLookups && isListedByModule(pattern, block)),
+  );
+}
+
+function isListedByModule(pattern: AddressPattern, { address: { module, resource } }: DeclaredBlock): boolean {
+  const steps = matchedSteps(pattern, {
+    module: module.map((name) => ({ name, key: undefined })),
+    resource,
+    key: undefined,
+  });
+  return steps > 0 && steps <= module.length;
+}
