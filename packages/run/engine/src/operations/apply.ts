@@ -79,7 +79,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (diags.hasErrors) return;
   const schemas = await loadSchemas(context, start, providers, diags);
   if (diags.hasErrors) return;
-  const built = buildApplyGraph(context, plan, schemas, diags, addedOrders(plan));
+  const built = buildApplyGraph(context, plan, schemas, diags, { ...addedOrders(plan), ...rollouts?.orders });
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect } = input;

@@ -83,8 +83,10 @@ export function guardPlan(plan: Plan, { context, schemas, providers }: PlanRunIn
 /** Give `plan` its waves. Returns the errors if it cannot be applied in waves. */
 export async function addWaves(plan: Plan, { context, schemas }: PlanRunInput): Promise<readonly Diagnostic[]> {
   const addition = plan.mode === "normal" && !plan.errored ? await loadRollouts(plan.lifecycleRules) : undefined;
+  if (addition === undefined) return [];
+  Object.assign(plan, addition.repeatChecks(plan, context, schemas));
   const diags = new DiagnosticList();
-  const rollouts = addition?.planRollouts(plan, context, schemas, diags);
+  const rollouts = addition.planRollouts(plan, context, schemas, diags);
   if (rollouts !== undefined) Object.assign(plan, { rollouts });
   return diags.items;
 }

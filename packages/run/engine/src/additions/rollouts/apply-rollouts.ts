@@ -2,11 +2,13 @@ import type { Graph } from "@landform/dag";
 import { type Diagnostic, type DiagnosticList, hasErrors } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { ProviderOperation, State } from "@landform/state";
+import type { OrderingSteps } from "../../graph/apply-graph.js";
 import type { BuiltApplyGraph } from "../../graph/build-apply-graph.js";
 import type { Vertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { callsProvider, operationAt } from "../../walk/apply/planned-operations.js";
 import type { Walk } from "../../walk/walk.js";
+import { connectMemberChecks } from "./connect-member-checks.js";
 import { cutGraph } from "./cut-graph.js";
 import { withDroppedReads } from "./dropped-reads.js";
 import { EarlyArguments } from "./early-arguments.js";
@@ -23,6 +25,7 @@ import { rollingFleets } from "./waves.js";
 export interface RolloutApply {
   /** The state before the first change. */
   readonly start: State;
+  readonly orders: OrderingSteps;
   /** Takes the place of the one walk. */
   readonly walk: (walking: Walk<Vertex>, host: WaveHost, diags: DiagnosticList) => Promise<void>;
   /** The provider calls in the order of the waves. Undefined without waves. */
@@ -47,6 +50,7 @@ export function prepareRollouts(plan: Plan, start: State): RolloutApply {
   const timetableOf = (built: BuiltApplyGraph): Timetable => (timetable ??= makeTimetable(built, fleets, plan));
   return {
     start: withMarks(start, all, fleets, plan),
+    orders: fleets.length === 0 ? {} : { connectMemberChecks },
     async walk(walking, host, diags) {
       const { built, run } = host;
       const marking = { ...walking, execute: withFailedReadsDropped(walking.execute, all, run) };

@@ -8,6 +8,7 @@ import type { Schemas } from "../../providers/schemas.js";
 import { callsProvider } from "../../walk/apply/planned-operations.js";
 import { connectHeirs } from "../name-waits/connect-heirs.js";
 import { noPhase } from "./bounds.js";
+import { connectMemberChecks } from "./connect-member-checks.js";
 import { withDroppedReads } from "./dropped-reads.js";
 import { changesObject, findFleets } from "./fleets.js";
 import { findConflict, unlistedDependents } from "./order-refusals.js";
@@ -16,6 +17,8 @@ import { ambiguousSibling, overlappingLabel, taintedByRound, unsupportedFeature 
 import { makeTimetable, type Timetable } from "./timetable.js";
 import { unreadCheck } from "./unread-checks.js";
 import { type RollingFleet, rollingFleets } from "./waves.js";
+
+export { repeatChecks } from "./repeat-checks.js";
 
 /** Such a plan has no conditional replacements: a wave cannot wait for a decision that needs the later members. */
 export function changesMember(rules: readonly LifecycleRule[], changes: readonly ResourceInstanceChange[]): boolean {
@@ -35,7 +38,7 @@ export function planRollouts(
   diags.addAll([...overlaps, ...taintedByRound(plan)]);
   const fleets = rollingFleets(all, plan);
   if (diags.hasErrors || fleets.length === 0) return undefined;
-  const built = buildApplyGraph(context, plan, schemas, diags, { connectHeirs });
+  const built = buildApplyGraph(context, plan, schemas, diags, { connectHeirs, connectMemberChecks });
   if (built === undefined) return undefined;
   const timetable = makeTimetable(built, fleets, plan);
   const unsupported = fleets.map((fleet) => unsupportedFeature(fleet, plan)).find((found) => found !== undefined);

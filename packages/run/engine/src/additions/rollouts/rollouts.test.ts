@@ -94,6 +94,12 @@ describe("a new version", () => {
       log: "| update n0, read h0 | update n1, read h1 | update n2, read h2",
     },
     {
+      shape: "siblings alone, with checks that depend on the nodes",
+      main: counted("n", "", "2") + counted("a", "value = var.v", "2") + health + cluster,
+      rules: rule(1, "test_object.a", "data.*"),
+      log: "read cluster | update a0, read h0, read cluster | update a1, read h1, read cluster",
+    },
+    {
       shape: "two rollouts",
       main: counted("n", "value = var.v", "2") + counted("w", "value = test_object.n[*].result", "2") + cluster,
       rules: rule(1, "data.test_data.cluster") + rolloutRule("test_object.w"),

@@ -9,27 +9,36 @@ import { refusal } from "./refusal.js";
 
 /** A listed data source that was read while planning, or not at all, would guard no wave. */
 export function unreadCheck(fleet: Fleet, plan: Plan, root: ModuleNode): Diagnostic | undefined {
+  const [block] = unreadBlocks(fleet, plan, root);
+  if (block === undefined) return undefined;
+  const selecting = isSelective(plan) ? ", and include it in what -target or -exclude select" : "";
+  const problem =
+    block.config.checkName === undefined
+      ? `this apply would not read it. Make it depend on the members, as with depends_on${selecting}.`
+      : "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.";
+  return refusal(
+    fleet,
+    `${formatConfigResource(block.address)} is in rollout_with, but ${problem}`,
+    block.config.range,
+  );
+}
+
+export function unreadBlocks({ rule }: Fleet, plan: Plan, root: ModuleNode): readonly DeclaredBlock[] {
   const pending = new Set(plan.changes.filter(({ change }) => change.action === "read").map(blockNameOf));
   const stored = new Set(
     Array.from(plan.priorState.resources.values(), ({ module, resource, instances }) =>
       instances.size === 0 ? undefined : formatConfigResource({ module: moduleOf(module), resource }),
     ),
   );
-  const isSelective = plan.targets.length + plan.excludes.length > 0;
-  for (const { address, config } of (fleet.rule.rollout?.with ?? []).flatMap((each) => checksIn(each, root, pending))) {
+  const listed = (rule.rollout?.with ?? []).flatMap((pattern) => checksIn(pattern, root, pending));
+  return listed.filter(({ address, config }) => {
     const name = formatConfigResource(address);
-    const refuse = (detail: string) => refusal(fleet, `${name} is in rollout_with, but ${detail}`, config.range);
-    if (config.checkName !== undefined)
-      return refuse(
-        "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.",
-      );
     // A block without instances is turned off.
-    if (pending.has(name) || !(isSelective || stored.has(name))) continue;
-    const selecting = isSelective ? ", and include it in what -target or -exclude select" : "";
-    return refuse(`this apply would not read it. Make it depend on the members, as with depends_on${selecting}.`);
-  }
-  return undefined;
+    return config.checkName !== undefined || (!pending.has(name) && (isSelective(plan) || stored.has(name)));
+  });
 }
+
+const isSelective = ({ targets, excludes }: Plan): boolean => targets.length + excludes.length > 0;
 
 /** The data sources that `pattern` lists as health checks. A module with siblings or a pending read may have mere lookups too. */
 function checksIn(pattern: AddressPattern, root: ModuleNode, pending: ReadonlySet<string>): readonly DeclaredBlock[] {

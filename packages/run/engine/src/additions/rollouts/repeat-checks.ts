@@ -1,0 +1,77 @@
+import { compareAbsResourceInstances, formatConfigResource } from "@landform/addrs";
+import { nullValue } from "@landform/cty";
+import { DiagnosticList, noBytes } from "@landform/diagnostics";
+import type { Plan, ResourceInstanceChange } from "@landform/plan";
+import { impliedType } from "@landform/schema";
+import { WorkingState } from "@landform/state";
+import { type BuiltApplyGraph, buildApplyGraph } from "../../graph/build-apply-graph.js";
+import type { ResourceVertex } from "../../graph/vertex.js";
+import type { OperationContext } from "../../operation.js";
+import { resourceSchema, type Schemas } from "../../providers/schemas.js";
+import { storedValue } from "../../walk/stored-values.js";
+import { blockNameOf } from "../common/changed-blocks.js";
+import { withDroppedReads } from "./dropped-reads.js";
+import { changesObject, findFleets } from "./fleets.js";
+import { unreadBlocks } from "./unread-checks.js";
+import { rollingFleets } from "./waves.js";
+
+/**
+ * A health check of the nodes is read while planning if only their siblings change, or if other members leave. The waves
+ * need it all the same, so the apply reads it again. Returns the members of `plan` that this changes.
+ */
+export function repeatChecks(
+  plan: Plan,
+  context: OperationContext,
+  schemas: Schemas,
+): Pick<Plan, "changes" | "priorState"> | undefined {
+  if (plan.targets.length + plan.excludes.length + plan.deferred.length > 0) return undefined;
+  const fleets = rollingFleets(findFleets(plan.lifecycleRules ?? [], withDroppedReads(plan)), plan);
+  const unread = fleets.flatMap((fleet) =>
+    unreadBlocks(fleet, plan, context.config).map((block) => ({ fleet, block })),
+  );
+  const built = unread.length === 0 ? undefined : buildApplyGraph(context, plan, schemas, new DiagnosticList());
+  if (built === undefined) return undefined;
+
+  const blocks = [...built.facts].filter(([vertex, { dependencies }]) =>
+    unread.some(({ fleet, block }) => {
+      if (block.config !== vertex.config || block.node !== vertex.module || block.config.checkName !== undefined)
+        return false;
+      const parts = fleet.members.flatMap((member) => member.parts.map(({ change }) => change));
+      const observed = parts.filter((change) => dependencies.includes(blockNameOf(change)));
+      // A check that was read although its members change has to be given a `depends_on`.
+      return observed.length > 0 && !observed.some(changesObject);
+    }),
+  );
+  const reads = blocks.flatMap(([vertex]) => plannedReads(vertex, built, schemas));
+  if (reads.length === 0) return undefined;
+  const prior = new WorkingState(plan.priorState);
+  for (const { address } of reads) prior.removeObject(address);
+  const changes = [...plan.changes, ...reads].sort((a, b) => compareAbsResourceInstances(a.address, b.address));
+  return { changes, priorState: prior.snapshot() };
+}
+
+/** A read of each instance, with the result that planning has seen. */
+function plannedReads(
+  vertex: ResourceVertex,
+  { input }: BuiltApplyGraph,
+  schemas: Schemas,
+): readonly ResourceInstanceChange[] {
+  const schema = resourceSchema(schemas, vertex.provider.provider, vertex.config);
+  if (schema === undefined) return [];
+  const type = impliedType(schema.block);
+  return (input.state.byConfigResource.get(formatConfigResource(vertex.address)) ?? []).flatMap((state) =>
+    Array.from(state.instances, ([key, instance]): ResourceInstanceChange => {
+      const address = { module: state.module, resource: state.resource, key };
+      const seen = storedValue(state, instance, { schema, type });
+      return {
+        address,
+        previousAddress: address,
+        provider: vertex.provider,
+        change: { action: "read", before: nullValue(type), after: typeof seen === "function" ? seen() : seen },
+        reason: "read_because_dependency_pending",
+        requiredReplace: [],
+        private: noBytes,
+      };
+    }),
+  );
+}
