@@ -19,8 +19,8 @@ const isMuchSlower = (step, old) => step.seconds > old.seconds * 3 + 15;
 /**
  * The harms that only the new side has, each with the `position` (from 1) and the name of its `step`.
  *
- * A harm is not worse if the same step has lost a graver one, as when a refusal replaces a loss. The comparison ends with the
- * step in which the sides part.
+ * A harm is not worse if the same step has lost a graver one, as when a refusal replaces a loss. That does not excuse a
+ * wait of the server without a decision. The comparison ends with the step in which the sides part.
  * @param {Step[]} newSteps
  * @param {Step[]} oldSteps
  */
@@ -34,7 +34,8 @@ export function findWorse(newSteps, oldSteps) {
     const delays = isMuchSlower(step, old) ? [delayOf(step, old)] : [];
     for (const harm of [...added, ...delays]) {
       const isPrice = removed.some(({ kind }) => mildestFirst.indexOf(kind) > mildestFirst.indexOf(harm.kind));
-      if (!isPrice) worse.push({ ...harm, position: index + 1, step: step.name });
+      const lacksDecision = harm.decisions?.length === 0;
+      if (!isPrice || lacksDecision) worse.push({ ...harm, position: index + 1, step: step.name });
     }
     if (hasParted(step, old)) break;
   }

@@ -45,6 +45,15 @@ describe("findWorse", () => {
   });
 
   it.each([
+    { decisions: ["state edit"], want: [] },
+    { decisions: [], want: ["wait: step1: waits"] },
+  ])("a server's wait in place of a loss, after $decisions", ({ decisions, want }) => {
+    const steps = stepsOf([["wait:waits"]]);
+    Object.assign(steps[0].harms[0], { decisions });
+    expect(findWorse(steps, stepsOf([["loss:db"]])).map(formatFinding)).toEqual(want);
+  });
+
+  it.each([
     { seconds: 10, want: [] },
     { seconds: 40, want: ["wait: step1: takes much longer (40 seconds in place of 1)"] },
   ])("a step of $seconds seconds in place of one", ({ seconds, want }) => {
