@@ -47,7 +47,8 @@ it.each([
     { base: { "shop/shared.tf": { type: "symlink", linkname: "../billing/main.tf" } }, edit: otherRoot },
     "other",
   ],
-  ["another root, without file triggers", { edit: otherRoot, notes: { "file-triggers-enabled": false } }, "other"],
+  ["another root, without file triggers", { edit: otherRoot, notes: { "file-triggers-enabled": false } }, "unknown"],
+  ["its data file, without file triggers", { edit: dataFile, notes: { "file-triggers-enabled": false } }, "other"],
   ["any file, without a working directory", { edit: otherRoot, workingDirectory: "" }, "other"],
 ])("an edit of %s", async (_, { base, edit, notes = {}, workingDirectory = "shop", values = [], isInside }, want) => {
   const archives = [await archiveOf({ ...repository, ...base }), await archiveOf({ ...repository, ...base, ...edit })];

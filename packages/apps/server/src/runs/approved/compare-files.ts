@@ -6,7 +6,7 @@ import { limits } from "../../limits.js";
 import type { Workspace } from "../../store/workspaces.js";
 import { type Change, isAffected, triggersOf, withoutFilter } from "../file-triggers.js";
 
-/** Whether two configurations differ in a file that affects a workspace. "unknown" if one of them cannot be read. */
+/** Whether two configurations differ in a file that affects a workspace. "unknown" if the server cannot tell. */
 export type FileComparison = "same" | "other" | "unknown";
 
 /** Trigger patterns and prefixes are ignored, because they can leave out a file that the workspace reads. */
@@ -21,7 +21,10 @@ export async function compareFilesOfWorkspace(
     const files = (await compareArchives(one, other)).map(({ name }) => name);
     if (files.length === 0) return "same";
     // If the code of the two differs in what it reads, a file of that code differs too. So one index is enough.
-    return isAffected(triggers, { ...reads, files, index: await indexOf(one) }) ? "other" : "same";
+    const change = { ...reads, files, index: await indexOf(one) };
+    if (isAffected({ ...triggers, "file-triggers-enabled": true }, change)) return "other";
+    // Without file triggers any file may matter, but that is no evidence that this one does.
+    return triggers["file-triggers-enabled"] ? "same" : "unknown";
   } catch (error) {
     if (error instanceof ArchiveError) return "unknown";
     throw error;
