@@ -18,6 +18,8 @@ const reference = /^\s*[\w-]+ +=\s(?:var|local|module|data|each|ephemeral|[a-z\d
 
 /** The scanner takes a string that starts with `$` for code, and it knows no template literals. */
 const namedStrings = /(?<![\w.-])([\w.-]+)"?\s*[=:]\s*["'`](?!\$\{)([^"'`]+)/g;
+
+const markedString = /\bsensitive\(\s*["'`](?!\$\{)/;
 const argumentName = /^\s*(?:[A-Za-z_][\w-]*(?: +=|:) )?/;
 
 /** Returns what may be shown of the line at an index. `known` has the values of the workspace's sensitive variables. */
@@ -38,7 +40,8 @@ export function createLineScreen(
     if (lookup.hasSecret?.(filename, index + 1, index + 1) || namedValues.has(index))
       return { text: /^\s*(?:(?:default|value)(?: +=|:) )?/.exec(line)?.[0] ?? "", hidden: "secret" };
     const isOnlyCode = blockHeader.test(line) || reference.test(line);
-    const isSecret = known.hasSecret(line) || (!isOnlyCode && (isScannedSecret(index) || hasNamedString(line)));
+    const isMarked = known.hasSecret(line) || markedString.test(line);
+    const isSecret = isMarked || (!isOnlyCode && (isScannedSecret(index) || hasNamedString(line)));
     if (!isSecret) return { text: line };
     const name = argumentName.exec(line)?.[0] ?? "";
     return { text: known.hasSecret(name) || looksSecret(name) ? "" : name, hidden: "secret" };
