@@ -277,7 +277,7 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
       hasChanges: true,
       summary,
       changedAddresses: [],
-      changedOutputs: [],
+      changedOutputs: ["cidr"],
       failedChecks: [],
     };
     for (const { id } of await database.query.selectFrom("runs").select("id").where("status", "=", "pending").execute())
@@ -306,6 +306,31 @@ describe.skipIf(!havePostgres)("the server's reports on a forge (needs PostgreSQ
       "**Waits for a person after the merge:** `a`. The plan destroys or replaces 1 object, and a has hold-destructive-plans turned on.",
     ]);
     expect(await commentOfPlan(site, { "a/other.tf": "" })).not.toContain("Waits for a person");
+  });
+
+  it("announces the wait of a dependent workspace without IDs", async () => {
+    const site = await createSite();
+    const { query } = site.database();
+    for (const mode of ["normal", "destroy"]) {
+      await site.model.commit("main", { "b/main.tf": `# ${mode}` });
+      await site.check();
+      await site.change((await site.runs()).at(-1).id, async (run) => {
+        await run.takeLock();
+        await run.update({ hasStartedApply: true, options: { ...run.run.options, mode } });
+        await recordApproval(run);
+        await run.end("applied");
+      });
+    }
+    await query
+      .updateTable("workspaces")
+      .set({ codeReads: ["a"] })
+      .where("name", "=", "b")
+      .execute();
+    await commentOfPlan(site, { "a/main.tf": "# new" });
+    for (const { id } of await query.selectFrom("runGroups").select("id").execute())
+      await site.database().transaction((store) => advanceGroup(store, id));
+    await finishPlans(site);
+    expect(site.model.comments.at(-1).body).toContain("after the merge:** `b`. Another run has destroyed objects");
   });
 
   it("applies nothing by itself while a workspace that it depends on has failed, and says so", async () => {

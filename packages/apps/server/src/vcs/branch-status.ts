@@ -2,6 +2,7 @@ import { formatNameList, markdownProse } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
 import type { Status } from "@landform/forge";
 import { cautionsOf } from "../runs/behind/cautions.js";
+import { withoutIds } from "../runs/words/phrase.js";
 import { publishedUrl } from "../store/settings.js";
 import { behindWorkspaces, staysBehind, type Workspace } from "../store/workspaces.js";
 import { holdsAfterMerge } from "./announce-holds.js";
@@ -56,7 +57,7 @@ export async function cautionParagraphs(check: Check, results: readonly Workspac
     const caution = run?.hasChanges ? cautions.get(workspace.id) : undefined;
     // Names of workspaces can have underscores, which are markup.
     if (caution !== undefined) paragraphs.push(`${waitsAfterMerge} ${caution.replaceAll("_", "\\_")}`);
-    const holds = (await holdsAfterMerge(check.database, result, results)).join(" ");
+    const holds = (await holdsAfterMerge(check.database, result, results)).map(withoutIds).join(" ");
     if (holds !== "") paragraphs.push(`${waitsAfterMerge} \`${workspace.name}\`. ${markdownProse(holds)}`);
   }
   return paragraphs;

@@ -10,6 +10,7 @@ import {
 import { abridge } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
 import { readLosses } from "../runs/losses.js";
+import { withoutIds } from "../runs/words/phrase.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents, wasInterrupted } from "../store/run-events.js";
 import { destroyedAddresses } from "../store/run-progress.js";
@@ -91,7 +92,7 @@ export function hasResult({ endedAt, status }: Run): boolean {
 function holdNotes(reason: string | null): readonly string[] {
   if (reason === null) return [];
   return [
-    textWithoutInstanceKeys(reason)
+    textWithoutInstanceKeys(withoutIds(reason))
       .replaceAll(/\s*\n\s*(?:- )?/g, " ")
       .trim(),
   ];

@@ -66,6 +66,11 @@ export function plainText(phrase: Phrase): string {
   return phrase.map(textOf).join("");
 }
 
+/** For a pull request's comment. Its readers see the names of the workspaces, but may have no access to their pages. */
+export function withoutIds(stored: string): string {
+  return plainText(inWords(stored, { mentions: new Map(), mayName: () => true }));
+}
+
 function articleOf(id: string, mention: Mention | undefined, startsSentence: boolean): string {
   if (mention === undefined && id.startsWith("run-")) return startsSentence ? "Another " : "another ";
   return startsSentence ? "The " : "the ";
