@@ -24,6 +24,7 @@ export const keywords: Readonly<Record<string, string>> = {
     "rename move delete directory project stack unit reorganize repository state key path",
   "guides/targeting":
     "target exclude skip only single one specific resource module apply destroy all except taint force recreate wildcard glob",
+  "guides/rollouts": "rolling update upgrade replace nodes instances one by one sequential serial batch quorum fleet",
   "guides/unknown-values":
     "invalid for_each count argument keys derived resource attributes cannot be determined until apply predict instances two-step first apply target provider configuration depends cluster kubernetes_manifest crd deferred",
   "guides/protecting-resources":

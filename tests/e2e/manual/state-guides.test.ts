@@ -26,3 +26,9 @@ it("the example of the recovery reference loses its file", async () => {
   const box = await followGuide("docs/reference/recovery.md");
   expect(() => box.read("config/settings.ini")).toThrow("ENOENT");
 });
+
+it("rollouts.md ends with every node on the reverted image", async () => {
+  const box = await followGuide("docs/guides/rollouts.md");
+  const nodes = JSON.parse(box.read("terraform.tfstate")).resources.find(({ name }) => name === "node");
+  expect(nodes.instances.map(({ attributes }) => attributes.triggers_replace.value)).toEqual(["v2", "v2", "v2"]);
+});
