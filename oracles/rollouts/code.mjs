@@ -176,5 +176,8 @@ function rules(shape) {
     listed.length > 0 && `rollout_with = ${JSON.stringify(listed)}`,
   ]);
   const ofSeed = seedKind === "own rule" ? block('lifecycle "fleet_node.seed"', ["rollout = 1"]) : "";
-  return trap === "rollout before its seed's" ? ofMembers + ofSeed : ofSeed + ofMembers;
+  const ofRelease = shape.deletesReleaseLast
+    ? block('lifecycle "fleet_object.release"', ["create_before_destroy = true"])
+    : "";
+  return ofRelease + (trap === "rollout before its seed's" ? ofMembers + ofSeed : ofSeed + ofMembers);
 }

@@ -62,8 +62,11 @@ function trapsFor({ layout }, isFlat) {
   ];
 }
 
-/** The shape after the operator has taken the way out of a refusal. */
+/** The shape after the operator has taken the way out of a refusal. It may have another trap. */
 export function withoutTrap({ trap, ...shape }) {
+  // The trigger's object is deleted with the trigger, and so becomes an upstream that goes between old and new members.
+  if (trap === "trigger outside the member" && !shape.createsFirst) return { ...shape, trap: "deleted upstream" };
+  if (trap === "deleted upstream") return { ...shape, deletesReleaseLast: true };
   return trap === "list of members that are created first" ? { ...shape, hasList: false } : shape;
 }
 

@@ -63,7 +63,7 @@ class History {
     this.#lock = `-lock=${trouble.kind === "kill"}`;
     cluster.sickness = trouble.sickness;
     await this.#checkOut(values);
-    if (this.#shape.trap !== undefined) await this.#meetTrap();
+    while (this.#shape.trap !== undefined) await this.#meetTrap();
     let result = await this.#apply({ trouble });
     for (const [index, reaction] of reactions.entries()) {
       this.events.push(reaction);
