@@ -86,6 +86,12 @@ const tools: readonly Benchmark[] = [
     prints: /1 states: \d+ MiB/,
   },
   {
+    script: "rollouts.mjs",
+    options: "--members=2 --large=2 --wave=1 --runs=1",
+    needs: ["terraform", "GNU time"],
+    prints: /a plain apply.*mebibytes: \d/s,
+  },
+  {
     script: "module-cache.mjs",
     options: "--roots 1 --cold 1",
     needs: ["terraform"],
