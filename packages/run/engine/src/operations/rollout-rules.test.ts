@@ -62,6 +62,7 @@ it.each([
 it.each([
   ["a deleted sibling", main.replace(/.*"disk".*/, ""), withSiblings('["test_object.disk"]'), /^$/],
   ["deleted members", main.replace(/.*"node".*/, ""), rule("rollout = 1"), /^$/],
+  ["deleted members and their check", main.replace(/.*"node".*/, ""), withSiblings('["data.test_data.health"]'), /^$/],
   [
     "an earlier address",
     `${main.replace('"node"', '"server"')}\nmoved {\nfrom = test_object.node\nto = test_object.server\n}`,

@@ -20,7 +20,9 @@ export function unmatchedRules(
   return rules.flatMap((rule) => {
     const isRollout = mayRoll && rule.config.rollout !== undefined;
     const label = (isRollout ? labelError(rule, search) : undefined) ?? labelWarning(rule, search);
-    return [...(label ? [label] : []), ...(isRollout ? siblingProblems(rule, search) : [])];
+    // The siblings and checks of a fleet are deleted together with its block.
+    const hasBlock = isRollout && matchesAnything(rule.pattern, { ...search, states: [], modules: undefined }, true);
+    return [...(label ? [label] : []), ...(hasBlock ? siblingProblems(rule, search) : [])];
   });
 }
 
