@@ -11,10 +11,12 @@ import { refusal } from "./refusal.js";
 export function unreadCheck(fleet: Fleet, plan: Plan, root: ModuleNode): Diagnostic | undefined {
   const [block] = unreadBlocks(fleet, plan, root);
   if (block === undefined) return undefined;
-  const selecting = isSelective(plan) ? ", and include it in what -target or -exclude select" : "";
+  const wayOut = isSelective(plan)
+    ? "Include it in what -target or -exclude select. It must also depend on the members."
+    : "Make it depend on the members, as with depends_on.";
   const problem =
     block.config.checkName === undefined
-      ? `this apply would not read it. Make it depend on the members, as with depends_on${selecting}.`
+      ? `this apply would not read it. ${wayOut}`
       : "the failures of a check block stop nothing. Move it out of that block, and give it a postcondition.";
   return refusal(
     fleet,
