@@ -29,7 +29,7 @@ async function withNewImage(files: (image: string) => Record<string, string>, fl
 const oneRoot = (image: string) => ({ "main.tf": fleet(image), "landform.hcl": rolloutRule });
 const waves = [0, 1, 2].map((key) => ({ members: [{ address: `terraform_data.node[${key}]`, standing: "sound" }] }));
 const rollout = { label: "terraform_data.node", size: 1, waves, checks: [] };
-const document = { ...rollout, after_last_wave: ["terraform_data.balancer"] };
+const document = { ...rollout, after_last_wave: ["terraform_data.balancer"], gone_during_waves: [] };
 const jsonLines = (text: string, type: string) =>
   text
     .trim()
@@ -118,7 +118,7 @@ it("the library lists the waves and reports their starts", async () => {
   let output = "";
   await using project = await open({ directory: box.directory, onOutput: (text) => (output += text) });
   const plan = await project.plan();
-  expect(plan.rollouts).toEqual([{ ...rollout, afterLastWave: ["terraform_data.balancer"] }]);
+  expect(plan.rollouts).toEqual([{ ...rollout, afterLastWave: ["terraform_data.balancer"], goneDuringWaves: [] }]);
   const events: ProjectEvent[] = [];
   await project.apply(plan, { onEvent: (event) => events.push(event) });
   expect(stepsIn(output)).toEqual(rollingSteps);

@@ -9,14 +9,23 @@ export interface RolloutDocument {
   }[];
   readonly checks: readonly string[];
   readonly after_last_wave: readonly string[];
+  readonly gone_during_waves: readonly string[];
 }
 
-export function rolloutDocument({ label, size, waves, checks, afterLastWave }: Rollout): RolloutDocument {
+export function rolloutDocument({
+  label,
+  size,
+  waves,
+  checks,
+  afterLastWave,
+  goneDuringWaves,
+}: Rollout): RolloutDocument {
   return {
     label,
     size,
     waves: waves.map(({ members }) => ({ members: members.map(({ address, standing }) => ({ address, standing })) })),
     checks,
     after_last_wave: afterLastWave,
+    gone_during_waves: goneDuringWaves,
   };
 }

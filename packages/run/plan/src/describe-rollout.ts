@@ -6,18 +6,21 @@ import type { Rollout, Wave } from "./rollout.js";
 export interface RolloutDescription {
   /** `Rollout of aws_instance.node: 3 waves, 1 member at a time` */
   readonly title: string;
-  /** The waves, the checks, and what waits for the last wave. */
+  /** The waves, the checks, what is gone meanwhile, and what waits for the last wave. */
   readonly lines: readonly string[];
 }
 
 /** If there are more than `mostWaves`, one line counts those in the middle. Members that are not sound are at the ends. */
 export function describeRollout(rollout: Rollout, mostWaves: number): RolloutDescription {
-  const { label, size, waves, checks, afterLastWave } = rollout;
+  const { label, size, waves, checks, afterLastWave, goneDuringWaves } = rollout;
   return {
     title: `Rollout of ${label}: ${counted(waves.length, "wave")}, ${counted(size, "member")} at a time`,
     lines: [
       ...waveLines(waves, mostWaves),
       ...(checks.length === 0 ? [] : [`Checked between waves and at the end: ${objectList(checks)}`]),
+      ...(goneDuringWaves.length === 0
+        ? []
+        : [`Destroyed first, and gone during the waves: ${objectList(goneDuringWaves)}`]),
       ...(afterLastWave.length === 0 ? [] : [`Only after the last wave: ${objectList(afterLastWave)}`]),
     ],
   };

@@ -10,6 +10,8 @@ export interface Rollout {
   readonly checks: readonly string[];
   /** The changes that wait for the last wave. */
   readonly afterLastWave: readonly string[];
+  /** The objects that are destroyed before a wave, and created again only after the last. */
+  readonly goneDuringWaves: readonly string[];
 }
 
 export interface Wave {

@@ -236,7 +236,7 @@ function changesOf({ plan, project }: PlanContent): readonly PlannedChange[] {
 
 function rolloutsOf({ plan, project }: PlanContent): readonly Rollout[] {
   const shown = (address: string): string => hideKeys(address, project);
-  return (plan.rollouts ?? []).map(({ label, size, waves, checks, afterLastWave }) => ({
+  return (plan.rollouts ?? []).map(({ label, size, waves, checks, afterLastWave, goneDuringWaves }) => ({
     label: shown(label),
     size,
     waves: waves.map(({ members }) => ({
@@ -244,6 +244,7 @@ function rolloutsOf({ plan, project }: PlanContent): readonly Rollout[] {
     })),
     checks: checks.map(shown),
     afterLastWave: afterLastWave.map(shown),
+    goneDuringWaves: goneDuringWaves.map(shown),
   }));
 }
 

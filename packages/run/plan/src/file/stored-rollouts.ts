@@ -17,7 +17,8 @@ function isRollout(json: unknown): boolean {
     isWaveSize(json.size) &&
     isListOf(json.waves, (wave) => isRecord(wave) && isListOf(wave.members, isMember)) &&
     isListOf(json.checks, isText) &&
-    isListOf(json.afterLastWave, isText)
+    isListOf(json.afterLastWave, isText) &&
+    isListOf(json.goneDuringWaves, isText)
   );
 }
 

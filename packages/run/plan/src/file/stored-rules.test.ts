@@ -9,7 +9,10 @@ invariant(pattern !== undefined, "the pattern is valid");
 const rule = { pattern, ignoreChanges: [], preventDestroy: true, createBeforeDestroy: false };
 const lifecycleRules = [{ ...rule, rollout: { size: 1, with: [pattern] } }];
 const waves: Rollout["waves"] = [{ members: [{ address: "a.node[0]", standing: "sound" }] }];
-const rolling = { lifecycleRules, rollouts: [{ label: "a.node", size: 1, waves, checks: [], afterLastWave: ["a.b"] }] };
+const rolling = {
+  lifecycleRules,
+  rollouts: [{ label: "a.node", size: 1, waves, checks: [], afterLastWave: ["a.b"], goneDuringWaves: ["a.b"] }],
+};
 
 const written = (plan: Parameters<typeof ruleEntries>[0]) => new TextDecoder().decode(ruleEntries(plan)[0]?.content);
 const read = (text: string) => readRules(new Map([["landform-rules.json", Buffer.from(text)]]), true);

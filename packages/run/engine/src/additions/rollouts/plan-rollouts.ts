@@ -63,7 +63,8 @@ export function planRollouts(
   return refusals.length > 0 ? undefined : fleets.map((fleet) => describe(fleet, timetable));
 }
 
-function describe(fleet: RollingFleet, { graph, roles, phases, follows, finalPhase }: Timetable): Rollout {
+function describe(fleet: RollingFleet, timetable: Timetable): Rollout {
+  const { graph, roles, phases, follows, finalPhase } = timetable;
   const waiting = graph.vertices.filter((vertex, index) => {
     if (roles[index]?.kind !== "outside" || !callsProvider(vertex)) return false;
     const phase = phases[finalPhase[index] ?? 0];
@@ -77,7 +78,27 @@ function describe(fleet: RollingFleet, { graph, roles, phases, follows, finalPha
     })),
     checks: fleet.checks.map(({ address }) => formatAbsResourceInstance(address)),
     afterLastWave: [...new Set(waiting.filter(callsProvider).map(({ change }) => formatObject(change)))],
+    goneDuringWaves: goneDuringWaves(fleet, timetable).map(formatObject),
   };
+}
+
+/** A replaced dependent, such as a balancer, is destroyed before the members that it uses, and created after them all. */
+function goneDuringWaves(
+  fleet: RollingFleet,
+  { graph, roles, phases, finalPhase }: Timetable,
+): readonly ResourceInstanceChange[] {
+  const lastWave = phases.findLastIndex((phase) => phase.kind === "wave" && phase.fleet === fleet);
+  const steps = graph.vertices.flatMap((vertex, index) =>
+    roles[index]?.kind === "outside" && callsProvider(vertex)
+      ? [{ vertex, isLate: (finalPhase[index] ?? 0) > lastWave }]
+      : [],
+  );
+  const destroyed = new Set(
+    steps.filter(({ vertex, isLate }) => vertex.kind === "destroy" && !isLate).map(({ vertex }) => vertex.change),
+  );
+  return steps
+    .filter(({ vertex, isLate }) => vertex.kind === "apply" && isLate && destroyed.has(vertex.change))
+    .map(({ vertex }) => vertex.change);
 }
 
 function checksOnlyFollow({ subject, detail }: Diagnostic): Diagnostic {

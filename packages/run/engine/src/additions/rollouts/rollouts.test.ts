@@ -144,8 +144,17 @@ describe("a new version", () => {
         waves: [sound(0, 1), sound(2)],
         checks: ["data.test_data.cluster"],
         afterLastWave: ["test_object.list"],
+        goneDuringWaves: [],
       },
     ]);
+  });
+
+  it("lists a replaced dependent as gone during the waves, and no other replacement", async () => {
+    const balancer = single("lb", 'fixed = join(",", test_object.n[*].id)');
+    const fleet = await TestFleet.create(nodes + balancer + single("other", "fixed = var.v"), rule());
+    const { plan, log } = await fleet.roll("2");
+    expect(log).toMatch(/destroy lb.*destroy n0.*create n2.*create lb/);
+    expect(plan?.rollouts?.[0]?.goneDuringWaves).toEqual(["test_object.lb"]);
   });
 
   it("warns of a sibling with old values, which a second apply updates", async () => {
