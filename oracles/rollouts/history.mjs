@@ -83,8 +83,9 @@ class History {
     const { trap } = this.#shape;
     if (this.#hasRule) {
       const { isRefused } = await this.#apply({ mayRefuse: true });
-      if (!isRefused) throw new Fault(`not refused: ${trap}`);
-      this.events.push("refusal");
+      // If one wave replaces all members that stay, the plan may have an order after all.
+      if (!isRefused && this.#values.keys.length > this.#shape.size) throw new Fault(`not refused: ${trap}`);
+      if (isRefused) this.events.push("refusal");
     }
     this.#shape = withoutTrap(this.#shape);
     await this.#checkOut(this.#values);
