@@ -18,6 +18,7 @@ import { dropRead, keepFailures, readsOf, storedReads, withFailedReadsDropped, w
 import type { WavePhase } from "./phases.js";
 import { failedGate, notStored, unmarkedFailure } from "./stop-errors.js";
 import { makeTimetable, type Timetable } from "./timetable.js";
+import { resultsDuringWave } from "./under-way.js";
 import { type Rolling, waveExecutor } from "./wave-executor.js";
 import { rollingFleets } from "./waves.js";
 
@@ -74,7 +75,9 @@ async function walkInWaves(
   const early = new EarlyArguments(run);
   const rolling: Rolling = { timetable, run, execute: walking.execute, values, early, unmarked: new Set() };
   const lastWave = timetable.phases.findLastIndex(({ kind }) => kind === "wave");
+  const { checkResults = [] } = run.working.snapshot();
   for (const [index, phase] of timetable.phases.entries()) {
+    run.working.setCheckResults(resultsDuringWave(checkResults, phase.kind === "wave" ? phase.members : []));
     if (phase.kind === "wave" && !(await startWave(phase, host, diags))) return;
     const cut = cutGraph(timetable, index);
     values.show(phase.kind === "gate" ? "present" : "planned");
