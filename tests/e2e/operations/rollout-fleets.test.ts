@@ -18,8 +18,8 @@ it.skipIf(!haveTerraform)(
   "keeps seeded fleets up through failed checks, kills and reverts (needs terraform)",
   { timeout: 600_000 },
   async () => {
-    const output = await runOracle("1-14", "284");
-    expect(output).toMatch(/^15 fleets: 15 hold, 0 fail\.$/m);
+    const output = await runOracle("1-14", "195", "284");
+    expect(output).toMatch(/^16 fleets: 16 hold, 0 fail\.$/m);
     for (const event of ["failed check", "kill", "kill without a journal", "revert"])
       expect(output).toContain(`${event}: `);
   },

@@ -13,21 +13,34 @@ export interface RollingFleet extends Fleet {
   readonly waves: readonly FleetWave[];
 }
 
+type Standings = ReadonlyMap<Member, MemberStanding>;
+
 /** The fleets that have waves in `plan`, with those waves. */
 export function rollingFleets(fleets: readonly Fleet[], plan: Plan): readonly RollingFleet[] {
-  return fleets
-    .map((fleet) => ({ ...fleet, waves: cutWaves(findStandings(fleet, plan), fleet.size) }))
-    .filter(({ waves }) => waves.length > 0);
+  const judged = fleets.map((fleet) => {
+    const standings = findStandings(fleet, plan);
+    return { fleet, standings, needsWaves: hasMemberToProtect(standings, fleet.size) };
+  });
+  if (!judged.some(({ needsWaves }) => needsWaves)) return [];
+  // A damaged seed keeps its turn among the rollouts. Without a wave it would be an upstream object, and be refused.
+  return judged
+    .filter(({ needsWaves, standings }) => needsWaves || [...standings.keys()].some(isDisturbed))
+    .map(({ fleet, standings }) => ({ ...fleet, waves: cutWaves(standings, fleet.size) }));
 }
 
-/** New members start together, because a quorum cannot form otherwise. So does a fleet with no member to protect. */
-function cutWaves(standings: ReadonlyMap<Member, MemberStanding>, size: number): readonly FleetWave[] {
-  const byStanding = groupBy(standings.keys(), (member) => standings.get(member));
-  const unfinished = byStanding.get("unfinished") ?? [];
+function hasMemberToProtect(standings: Standings, size: number): boolean {
+  const unfinished = [...standings.keys()].filter((member) => standings.get(member) === "unfinished");
   // A wave leaves at most `size` members unfinished. More than that may well be in service.
-  const mayBeServing =
-    unfinished.filter(({ parts }) => parts.some(({ change }) => disturbsObject(change))).length > size;
-  if (!mayBeServing && ![...standings.values()].some(isInService)) return [];
+  return unfinished.filter(isDisturbed).length > size || [...standings.values()].some(isInService);
+}
+
+function isDisturbed({ parts }: Member): boolean {
+  return parts.some(({ change }) => disturbsObject(change));
+}
+
+/** New members start together, because a quorum cannot form otherwise. */
+function cutWaves(standings: Standings, size: number): readonly FleetWave[] {
+  const byStanding = groupBy(standings.keys(), (member) => standings.get(member));
   return memberStandings.flatMap((standing) => {
     const members = byStanding.get(standing) ?? [];
     return chunks(members, standing === "new" ? members.length : size).map((members) => ({ standing, members }));
