@@ -180,7 +180,7 @@ output "heredoc" {
       // Wine sets both variables itself.
       "env.cjs": 'Object.assign(process.env, { USERPROFILE: __dirname, HOME: "C:/other", AWS_CONFIG_FILE: "config" });',
     });
-    expect(box.node("-r", "./env.cjs", windows.command[1], "init", "-no-color").output).toMatch(/has\s+expired/);
+    expect(box.node("-r", "./env.cjs", windows.command[1], "init", "-no-color").output).toMatch(/Token\s+is\s+expired/);
   });
 
   it("runs local-exec through cmd.exe", () => {
