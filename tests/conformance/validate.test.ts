@@ -70,7 +70,9 @@ function inOneLine(text: string): string {
 }
 
 function documentsOf({ diagnostics, sources }: Found): readonly string[] {
-  return sorted(diagnostics.map((diagnostic) => diagnosticDocument(diagnostic, sources)));
+  // Terraform takes a module of `.tofu` files for empty without a word. The snapshot has our warning.
+  const shared = diagnostics.filter(({ extra }) => extra?.kind !== "onlyTofuFiles");
+  return sorted(shared.map((diagnostic) => diagnosticDocument(diagnostic, sources)));
 }
 
 /** In any order, as are the programs' own: they look at several things at the same time. */
