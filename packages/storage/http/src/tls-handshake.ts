@@ -1,4 +1,5 @@
 import { constants } from "node:crypto";
+import { once } from "node:events";
 import type { Socket } from "node:net";
 import { type SecureContextOptions, TLSSocket } from "node:tls";
 import type { ProcessEnvironment } from "@landform/system";
@@ -6,6 +7,7 @@ import { stalledHandshakeCode } from "./http-problem.js";
 
 /** Go's key exchanges, without the post-quantum one. */
 const classicalGroups = "X25519:P-256:P-384:P-521";
+const handshakeSeconds = 10;
 
 /**
  * OpenSSL's options for a client that shakes hands as Go's does. Many company proxies and load balancers speak TLS 1.2
@@ -33,4 +35,20 @@ export function markStalledHandshake(timeout: Error, socket: Socket | null): Err
   const isShakingHands = socket instanceof TLSSocket && !socket.connecting && socket.getPeerFinished() === undefined;
   if (!isShakingHands) return timeout;
   return Object.assign(new Error(timeout.message, { cause: timeout }), { code: stalledHandshakeCode });
+}
+
+/** It counts ticks, so that time in which this process was too busy to answer does not count. */
+export function limitHandshake(socket: TLSSocket, fail: (error: Error) => void): void {
+  if (socket.getPeerFinished() !== undefined) return;
+  const giveUp = (): void => fail(markStalledHandshake(new Error("net/http: TLS handshake timeout"), socket));
+  let seconds = 0;
+  const timer = setInterval(() => ++seconds === handshakeSeconds && giveUp(), 1000);
+  for (const event of ["secureConnect", "close"]) socket.once(event, () => clearInterval(timer));
+}
+
+/** Resolves to `socket` when its handshake has succeeded. */
+export async function afterHandshake(socket: TLSSocket): Promise<TLSSocket> {
+  limitHandshake(socket, (error) => socket.destroy(error));
+  await once(socket, "secureConnect");
+  return socket;
 }

@@ -301,6 +301,19 @@ describe("a connection that breaks", () => {
     );
   });
 
+  it.each([
+    ["stalls", () => vi.advanceTimersByTime(10_000), /TLS handshake timeout \(.*GODEBUG=tlsmlkem=0\)$/],
+    ["is cut off", (socket) => socket.end(), /: EOF/],
+  ])("reports a TLS handshake that %s in a tunnel", async (_, onHello, message) => {
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const tunnel = http.createServer().on("connect", (_request, socket) => {
+      socket.once("data", () => onHello(socket)).write("HTTP/1.1 200 OK\r\n\r\n");
+    });
+    const env = { HTTPS_PROXY: `http://127.0.0.1:${await listen(tunnel)}` };
+    expect(await read(new HttpClient({ dialect, env }), { url: new URL("https://example.test") })).toMatch(message);
+  });
+
   it("mentions GODEBUG if the request's own deadline ends a handshake", async () => {
     const deadline = new AbortController();
     const expire = () => deadline.abort(new DOMException("", "TimeoutError"));

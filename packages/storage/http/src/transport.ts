@@ -7,7 +7,7 @@ import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpo
 import type { HttpClientOptions } from "./http-request.js";
 import { proxyFor } from "./proxy-for.js";
 import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
-import { markStalledHandshake, wantsSmallHello } from "./tls-handshake.js";
+import { afterHandshake, limitHandshake, markStalledHandshake, wantsSmallHello } from "./tls-handshake.js";
 import { tlsOptions } from "./tls-options.js";
 import { credentialsHeader } from "./url-credentials.js";
 import { userAgent } from "./user-agent.js";
@@ -32,7 +32,6 @@ interface Route {
 /** Go's limit. Node's 16 KiB is too small for some gateways' cookies and security policies. */
 const maxHeaderSize = 10 * 1024 * 1024;
 const silenceTimeoutMs = 300_000;
-const handshakeSeconds = 10;
 /** Shorter than the time after which common servers close an idle connection. */
 const idleTimeoutMs = 4000;
 
@@ -76,7 +75,9 @@ export class Transport {
     const { dialect, env } = this.#options;
     const socket = await openTunnel(proxy, url, { tls: await this.#tlsFor(proxy), userAgent: userAgent(dialect, env) });
     if (url.protocol === "http:") return socket;
-    return connect({ ...(await this.#tlsFor(url, this.#options.tls?.serverName)), ...endpointOf(url), socket });
+    const tls = await this.#tlsFor(url, this.#options.tls?.serverName);
+    // Node 24 drops a connected socket that has bytes to read when a request takes it, as one does during its handshake.
+    return afterHandshake(connect({ ...tls, ...endpointOf(url), socket }));
   }
 
   async #createAgent(peer: URL, serverName?: string): Promise<http.Agent> {
@@ -169,24 +170,14 @@ function limitWaiting(outgoing: ClientRequest, url: URL, fail: (error: Error) =>
     fail(new Error(`${outgoing.socket?.connecting ? "dial" : "read"} tcp ${url.host}: i/o timeout`)),
   );
   outgoing.on("socket", (socket) => {
-    const limitHandshake = (): void => {
-      const isShakingHands = socket instanceof TLSSocket && !outgoing.reusedSocket;
-      const giveUp = (): void => fail(markStalledHandshake(new Error("net/http: TLS handshake timeout"), socket));
-      if (isShakingHands) afterHandshakeLimit(socket, giveUp);
+    const onConnected = (): void => {
+      if (socket instanceof TLSSocket && !outgoing.reusedSocket) limitHandshake(socket, fail);
     };
-    if (!socket.connecting) return limitHandshake();
+    if (!socket.connecting) return onConnected();
     socket.setTimeout(connectTimeoutMs);
     socket.once("connect", () => {
       socket.setTimeout(silenceTimeoutMs);
-      limitHandshake();
+      onConnected();
     });
   });
-}
-
-/** It counts ticks, so that time in which this process was too busy to answer does not count. */
-function afterHandshakeLimit(socket: TLSSocket, onTimeout: () => void): void {
-  if (socket.getPeerFinished() !== undefined) return;
-  let seconds = 0;
-  const timer = setInterval(() => ++seconds === handshakeSeconds && onTimeout(), 1000);
-  for (const event of ["secureConnect", "close"]) socket.once(event, () => clearInterval(timer));
 }
