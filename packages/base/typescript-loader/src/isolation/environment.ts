@@ -1,11 +1,12 @@
 // The environment variables of a run. Code that Node has loaded has the real `process`, so that follows the scope too.
 
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { createRequire, syncBuiltinESMExports } from "node:module";
 import process from "node:process";
-import { parseEnv } from "node:util";
+import { parseEnv, promisify } from "node:util";
 import { SHARE_ENV } from "node:worker_threads";
 import type { ProcessEnvironment } from "@landform/system";
+import { childOptionsIn, withChildOptions } from "../modules/child-arguments.js";
 import { type Around, wrapped } from "../modules/wrapped-functions.js";
 import { scopes } from "./scope.js";
 
@@ -58,16 +59,19 @@ export function redirectEnvironment(): () => void {
     },
   });
   for (const { owner, name, original, form } of scopedForms) if (owner[name] === original) owner[name] = form;
+  // Otherwise a module of the application that has imported one by name would keep the original.
+  syncBuiltinESMExports();
   return () => {
     Object.defineProperty(process, "env", { value: redirected, writable: true });
     redirected = undefined;
     for (const { owner, name, original, form } of scopedForms) if (owner[name] === form) owner[name] = original;
+    syncBuiltinESMExports();
   };
 }
 
 /** For a function of Node that reads the environment from native code, its form that follows the scope. */
-export function scopedFormOf<T>(callee: T): T {
-  return Object(scopedForms.find(({ original }) => original === callee))?.form ?? callee;
+export function scopedFormOf<T extends object>(callee: T): T | undefined {
+  return formsByFunction.has(callee) ? Object(formsByFunction.get(callee)) : undefined;
 }
 
 /** As in Node, a variable that is set keeps its value. */
@@ -140,6 +144,14 @@ function scopedForm(id: string, name: string, around: Around) {
   return { owner, name, original, form };
 }
 
+/** Node 24 hands a child the variables of the process without reading `process.env`. */
+const passingEnvironment: Around = (call, args) => {
+  const options = childOptionsIn(args);
+  if (options.env || scopes.getStore()?.ownsProcess) return call(args);
+  return call(withChildOptions(args, { ...options, env: { ...current() } }));
+};
+
+const childFunctions = ["exec", "execFile", "execFileSync", "execSync", "fork", "spawn", "spawnSync"];
 const isWindows = process.platform === "win32";
 const temporaryNames = isWindows ? ["TEMP", "TMP"] : ["TMPDIR", "TMP", "TEMP"];
 const scopedForms = [
@@ -151,4 +163,13 @@ const scopedForms = [
     const isGiven = env === SHARE_ENV ? scopes.getStore()?.ownsProcess : Boolean(env);
     return call([file, isGiven ? options : { ...Object(options), env: { ...current() } }]);
   }),
+  ...childFunctions.map((name) => scopedForm("node:child_process", name, passingEnvironment)),
 ];
+
+/** Code has the original or the form, by when it has read the function, and perhaps what `promisify` makes of either. */
+const formsByFunction = new Map<unknown, object>();
+for (const { original, form } of scopedForms) {
+  formsByFunction.set(original, form).set(form, form);
+  const promisified: object | undefined = Reflect.get(form, promisify.custom);
+  if (promisified) formsByFunction.set(Object(original)[promisify.custom], promisified).set(promisified, promisified);
+}

@@ -10,6 +10,7 @@ import { hostEnvironment, scopedFormOf } from "../isolation/environment.js";
 import type { Isolation } from "../isolation/isolation.js";
 import type { OwnDirectory } from "../isolation/own-directory.js";
 import type { Callable } from "../operations.js";
+import { type ChildOptions, childOptionsIn, withChildOptions } from "./child-arguments.js";
 import { type Around, withMembers, wrapped } from "./wrapped-functions.js";
 
 export interface BuiltInOptions {
@@ -20,8 +21,6 @@ export interface BuiltInOptions {
   readonly directory: OwnDirectory | undefined;
   readonly onRead: ((file: string) => void) | undefined;
 }
-
-type ChildOptions = Readonly<Record<string, unknown>>;
 
 const nativeRequire = createRequire(import.meta.url);
 
@@ -58,7 +57,7 @@ export class BuiltInModules {
   }
 
   /** What an inline program calls in place of a function of Node that it has imported before it ran. */
-  adapt(callee: Callable): Callable {
+  adapt(callee: Callable): Callable | undefined {
     return scopedFormOf(callee);
   }
 
@@ -72,7 +71,7 @@ export class BuiltInModules {
     const { process, work, onRead } = this.#options;
     if (id === "node:process") return process;
     if (id === "node:os" || id === "node:worker_threads")
-      return withMembers(exports, /^(?:homedir|tmpdir|Worker)$/, scopedFormOf);
+      return withMembers(exports, /^(?:homedir|tmpdir|Worker)$/, (original) => scopedFormOf(original) ?? original);
     if (id === "node:child_process")
       return withMembers(exports, /^(?:exec|fork|spawn)/, (original, name) => wrapped(original, this.#child(name)));
     if (id === "node:module") {
@@ -88,11 +87,11 @@ export class BuiltInModules {
     return withMembers(exports, names, (original) => wrapped(original, countingAs(work)));
   }
 
-  /** For `(command, arguments?, options?, callback?)`. */
   #child(name: string): Around {
     const { process, work, directory, onRead } = this.#options;
-    return (call, [command, ...rest]) => {
-      const options: ChildOptions = Object(rest.find((each) => isRecord(each) && !Array.isArray(each)));
+    return (call, args) => {
+      const [command, ...rest] = args;
+      const options = childOptionsIn(args);
       const lists = rest.filter(Array.isArray);
       const program = name === "fork" ? (options.execPath ?? process.execPath) : command;
       if (String(program).includes(process.execPath) && !existsSync(process.execPath)) {
@@ -110,8 +109,7 @@ export class BuiltInModules {
         ...(directory && { cwd }),
         ...(name === "fork" && { execPath: program }),
       };
-      const callbacks = rest.filter((each) => typeof each === "function");
-      return call([command, ...lists, { ...options, ...own, ...redirectedOutput(options, name) }, ...callbacks]);
+      return call(withChildOptions(args, { ...options, ...own, ...redirectedOutput(options, name) }));
     };
   }
 }

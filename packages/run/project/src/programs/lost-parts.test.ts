@@ -1,7 +1,9 @@
 // @module-tag long
-import { exec, execSync } from "node:child_process";
+import { exec, execFile, execSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { homedir } from "node:os";
+import path from "node:path";
 import { env } from "node:process";
 import { promisify } from "node:util";
 import { open } from "landform";
@@ -115,6 +117,26 @@ it("gives an inline program its env through what is imported outside", async () 
   };
   const project = await open({ env: { STAGE: "prod" }, program });
   expect((await project.apply()).outputs.stages).toEqual(["prod", "prod", "prod"]);
+});
+
+it("gives its env to the child processes of the application's helpers", async () => {
+  writeFileSync(
+    "helpers.mjs",
+    `import children, { execFileSync, spawnSync } from "node:child_process";
+     const call = [process.execPath, ["-p", "process.env.STAGE"]];
+     export const stages = () =>
+       [execFileSync(...call), children.spawnSync(...call).stdout, spawnSync(...call, { env: { STAGE: "own" } }).stdout];`,
+  );
+  const { stages } = createRequire(import.meta.url)(path.resolve("helpers.mjs"));
+  const [run, node] = [promisify(execFile), process.execPath];
+  const program = async () => {
+    const { output } = await import("landform/config");
+    const texts = [...stages(), (await run(node, ["-p", "process.env.STAGE"])).stdout];
+    output("stages", texts.join("").trim().split(/\s+/));
+  };
+  const project = await open({ env: { STAGE: "prod" }, program });
+  expect((await project.apply()).outputs.stages).toEqual(["prod", "prod", "own", "prod"]);
+  expect(String(stages()[0]).trim()).toBe("undefined");
 });
 
 it("gives a program the directories of its env", async () => {

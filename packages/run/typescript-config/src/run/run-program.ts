@@ -105,7 +105,8 @@ class Run {
             this.#copies?.originOf(callee) === "package" ? "package" : modules.packages.originOf(callee),
           isSharedState: (object) => modules.isSharedState(object),
           // An inline program has imported Node's modules before, so the loader has not adapted them.
-          checkedCopy: (callee) => this.#copies && (this.#copies.copyOf(callee) ?? modules.builtIns.adapt(callee)),
+          checkedCopy: (callee) =>
+            this.#copies && (modules.builtIns.adapt(callee) ?? this.#copies.copyOf(callee) ?? callee),
         })),
     });
     invariant(operations !== undefined, "the loader asks for its operations");
