@@ -25,6 +25,8 @@ export interface Screen {
   readonly size: { readonly rows: number; readonly columns: number };
   /** While set, all output goes through it. */
   overlay?: Overlay | undefined;
+  /** How long prompts have waited for their answers so far. */
+  promptMs: number;
   /** Write past the overlay. */
   write(text: string): void;
 }
@@ -50,7 +52,7 @@ export function processTerminal(options: { readonly color: boolean }): Terminal 
   const writeOut = out === undefined ? streamWriter(process.stdout) : whileRead(out);
   const writeErr = err === undefined ? streamWriter(process.stderr) : whileRead(err);
   const screen: Screen | undefined =
-    out === undefined && process.stdout.isTTY ? { size: process.stdout, write: writeOut } : undefined;
+    out === undefined && process.stdout.isTTY ? { size: process.stdout, promptMs: 0, write: writeOut } : undefined;
   const aboveOverlay = (write: (text: string) => void) => (text: string) =>
     screen?.overlay === undefined ? write(text) : screen.overlay.around(text, write);
   return {
@@ -63,10 +65,13 @@ export function processTerminal(options: { readonly color: boolean }): Terminal 
     },
     out: aboveOverlay(writeOut),
     err: err === undefined ? aboveOverlay(writeErr) : writeErr,
-    readLine(prompt, lineOptions) {
+    async readLine(prompt, lineOptions) {
       // The prompt is an unfinished line, below which an overlay does not return.
       screen?.overlay?.around(prompt, () => {});
-      return readLine(prompt, lineOptions);
+      const askedAt = performance.now();
+      const answer = await readLine(prompt, lineOptions);
+      if (screen !== undefined) screen.promptMs += performance.now() - askedAt;
+      return answer;
     },
     readAll,
   };

@@ -46,6 +46,7 @@ export { splitWords } from "./programs/split-words.js";
 export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
 export type { NotStarted } from "./programs/start-failure.js";
 export { type ProcessUser, type RunningProgram, startProgram } from "./programs/start-program.js";
+export { watchTerminalTurns } from "./programs/terminal-turn.js";
 export { guardDirectory } from "./programs/watchdog.js";
 export { isReadOnlyMode, readOnlyRefusal } from "./read-only-mode.js";
 export { joinablePath, withSlashes } from "./slashes.js";

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { hasErrors } from "@landform/diagnostics";
 import { commandFor } from "@landform/dialect";
-import type { PlanRootsOptions, RootPlan, RootsPlan, RootsProgress } from "@landform/multi-root";
+import type { PlanRootsOptions, RootPlan, RootsPlan } from "@landform/multi-root";
 import {
   applyRoots,
   deleteStageStates,
@@ -25,6 +25,7 @@ import { laterRounds } from "../operations/approval.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
+import { openApplyView } from "../views/with-status.js";
 import {
   eachOption,
   openOwn,
@@ -39,6 +40,7 @@ import {
 } from "./own-plans.js";
 import { rootList } from "./root-listeners.js";
 import { type RootsJob, rootsCommand, selectionFlags } from "./roots-command.js";
+import { rootsProgress } from "./roots-progress.js";
 import { showRootsOutputs } from "./show-outputs.js";
 import {
   formatFlags,
@@ -47,7 +49,6 @@ import {
   isDocument,
   refusesRootsDocument,
   showRootsPlan,
-  showRootsProgress,
   showRootsResult,
 } from "./show-roots.js";
 
@@ -194,15 +195,16 @@ function applyCommand(name: "apply" | "destroy"): Command {
         });
       const reviewers =
         fresh === undefined || flags["auto-approve"] ? [] : [(planned: RootsPlan) => approve(job, planned)];
-      const onProgress = (progress: RootsProgress): void => showRootsProgress(job, progress);
+      const live = await openApplyView(context);
+      const { onEvent, ...progress } = rootsProgress(job, live);
       const result = await applyRoots(
         first,
-        { policies, onPlan, onProgress, reviewers, ...(replan && { replan }) },
-        run,
+        { policies, onPlan, ...progress, reviewers, ...(replan && { replan }) },
+        { ...run, onEvent },
       );
       // A command spelled out here would lack the selection and the variables, and so could change much more.
       const advice = fresh ? "Run the same command again" : "Create and apply a new plan with the same options";
-      showRootsResult(job, result, first.mode === "destroy", advice);
+      showRootsResult(job, result, { isDestroy: first.mode === "destroy", advice, live });
       if (result.status === "complete" && first.mode !== "destroy") showRootsOutputs(job, first, result);
       if (result.status === "refused" && result.roots.length === 0) say("\nNothing was changed.\n");
       if (!(await deleteStageStates(first, job.set, run))) return 1;

@@ -3,11 +3,12 @@ import { formatJson } from "@landform/json-output";
 import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/multi-root";
 import { adviceOnMissingBlocks, hasChanges, reviewedRoots, rootsDocument } from "@landform/multi-root";
 import type { ReviewedPlan } from "@landform/plan-view/review";
-import { loadReviewViews, planSchemas, secretInPlan, standingLines } from "@landform/project";
+import { formatSeconds, loadReviewViews, planSchemas, secretInPlan, standingLines } from "@landform/project";
 import { isReadOnlyMode } from "@landform/system";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import { stepLines } from "../views/explanation.js";
+import type { ApplyView } from "../views/live/apply-view.js";
 import { refusesSecret } from "../views/refuse-secret.js";
 import { planText, printWithoutKeys } from "../views/show-plan.js";
 import { inRoot, rootList } from "./root-listeners.js";
@@ -104,17 +105,29 @@ export function explanationsText(explanations: readonly RootExplanation[]): stri
   return paragraphs.join("\n");
 }
 
+interface ResultOptions {
+  readonly isDestroy: boolean;
+  /** How to continue if work remains. */
+  readonly advice: string;
+  /** Adds the times. */
+  readonly live: ApplyView | undefined;
+}
+
 /** Print what happened to the roots, with the failures last, and what remains. */
-export function showRootsResult(job: Job, { status, roots }: RootsResult, isDestroy: boolean, advice: string): void {
+export function showRootsResult(
+  job: Job,
+  { status, roots }: RootsResult,
+  { isDestroy, advice, live }: ResultOptions,
+): void {
   const { context, say, run } = job;
   if (roots.length === 0) return;
   run.showRepeats();
   const isIdle = (root: RootOutcome): boolean => root.status === "applied" && outcomeText(root) === nothingDone;
   const failed = roots.filter((root) => root.status === "failed");
   const active = [...roots.filter((root) => root.status !== "failed" && !isIdle(root)), ...failed];
-  const textOf = (root: RootOutcome): string =>
+  const textOf = (root: RootOutcome, time = ""): string =>
     [
-      outcomeText(root),
+      `${outcomeText(root)}${time}`,
       ...errorLines(root.status === "failed" ? run.errors.get(root.name) : []),
       ...standingLines(root.standing).map(({ message }) => `      ${escapeLine(message)}`),
     ].join("\n");
@@ -123,14 +136,26 @@ export function showRootsResult(job: Job, { status, roots }: RootsResult, isDest
   const lines = [
     ...(idle > 0 ? [`  No object changed in ${idle} ${idle === 1 ? "root" : "roots"}.\n`] : []),
     ...[...alike.values()].flatMap((same) =>
-      same.slice(0, 1).map((first) => `  ${escapeLine(same.map(({ name }) => name).join(", "))}: ${textOf(first)}\n`),
+      same
+        .slice(0, 1)
+        .map(
+          (first) =>
+            `  ${escapeLine(same.map(({ name }) => name).join(", "))}: ${textOf(first, timeText(same, live))}\n`,
+        ),
     ),
   ];
   const verb = isDestroy ? "Destroy" : "Apply";
   const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
-  say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}`);
+  say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}${live?.timesText() ?? ""}`);
   const remaining = roots.filter((root) => root.status !== "applied" && !root.isIgnored).map(({ name }) => name);
   if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${advice} to continue.\n`);
+}
+
+/** ` in 5s`. Roots that share a line have the longest of their times. */
+function timeText(roots: readonly RootOutcome[], live: ApplyView | undefined): string {
+  const times = roots.flatMap(({ name }) => live?.timeOf(name) ?? []);
+  if (times.length === 0) return "";
+  return ` in ${times.length > 1 ? "up to " : ""}${formatSeconds(Math.max(...times))}`;
 }
 
 const nothingDone = "0 added, 0 changed, 0 destroyed";

@@ -32,12 +32,14 @@ import { loadPolicies, policyFlag, policyOption } from "../operations/load-polic
 import { type RunJob, runJob, runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
+import type { ApplyView } from "../views/live/apply-view.js";
 import { showsText } from "../views/output-mode.js";
 import { report, reportError } from "../views/report.js";
 import { showRoundLine } from "../views/round-line.js";
 import { showHidingNote } from "../views/show-state.js";
 import { targetAdvice } from "../views/target-advice.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
+import { openApplyView } from "../views/with-status.js";
 import { withDifferences } from "../with-differences.js";
 import { withJsonLog } from "../with-json-log.js";
 
@@ -129,16 +131,18 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
   const interrupts = watchInterrupts(context);
   try {
     const isRefresh = command === "refresh";
+    const live = isRefresh ? undefined : await openApplyView(context);
     const job: RunJob = {
       context,
       args,
       interrupts,
       goal: isRefresh ? "refresh" : "apply",
       view: { format: isRefresh ? "none" : parsed.flags.summary ? "summary" : "full" },
+      live,
       policyPaths: parsed.flags.policy,
       conclude(result) {
         if (result.kind === "applied" && !interrupts.forced.aborted) {
-          showResult(context, command, result);
+          showResult(context, command, result, live);
           showRoundLine(context, deferredLine(result.plan, "apply"));
         }
         // An interrupt that comes after the last change, as during the closing read, leaves nothing undone.
@@ -247,7 +251,12 @@ async function workspaceProblems(
   return [{ severity: "error", summary: "Plan file is for another workspace", detail }];
 }
 
-function showResult(context: CommandContext, command: CommandName, { project, plan, counts, state }: AppliedRun): void {
+function showResult(
+  context: CommandContext,
+  command: CommandName,
+  { project, plan, counts, state }: AppliedRun,
+  live: ApplyView | undefined,
+): void {
   const { outputs } = state;
   const { jsonLog, terminal } = context;
   const heading = (text: string): string => `\n${terminal.style.bold(terminal.style.green(text))}\n`;
@@ -255,6 +264,7 @@ function showResult(context: CommandContext, command: CommandName, { project, pl
   if (command !== "refresh") {
     jsonLog?.line(changeSummaryLine(appliedSummary(counts, destroying, context.dialect)));
     if (showsText(context)) terminal.out(heading(resultLine(counts, destroying, !plan.origin.isRound)));
+    if (live !== undefined && !plan.origin.isRound) terminal.out(live.timesText());
   }
   if (destroying) return;
   jsonLog?.line(outputsLine(outputs));

@@ -22,6 +22,7 @@ import { projectOptions } from "../project-options.js";
 import { isEmptyConfiguration, openForOperation, readInputs, stateAccess } from "../session.js";
 import { showStateOwner } from "../state-owner.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
+import type { ApplyView } from "../views/live/apply-view.js";
 import { report } from "../views/report.js";
 import { showRoundLine } from "../views/round-line.js";
 import { loadPolicies } from "./load-policies.js";
@@ -34,6 +35,8 @@ export interface RunJob extends Pick<PlanRequest, "goal" | "planPath" | "generat
   readonly args: PlanArguments;
   readonly interrupts: Interrupts;
   readonly view: PlanView;
+  /** Shows the applies of a local run. */
+  readonly live?: ApplyView | undefined;
   /** The files and directories of `-policy`. */
   readonly policyPaths: readonly string[];
   /** Asks for approval before an apply. */

@@ -1,8 +1,10 @@
 import { type Diagnostic, hasErrors, withoutRepeatedWarnings, withoutRepeats } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
+import type { EngineEvent } from "@landform/engine";
 import { isApplyable } from "@landform/plan";
 import type { PlanRequest, PlanReviewer, RunHooks } from "@landform/project";
 import type { Interrupts } from "../interrupts.js";
+import type { ApplyView } from "../views/live/apply-view.js";
 import { both } from "../views/output-mode.js";
 import { presentPlan, presentSavedPlan, showExplanations } from "../views/present-plan.js";
 import { showProgress } from "../views/progress.js";
@@ -23,6 +25,7 @@ interface ShownJob {
   readonly context: ViewContext;
   readonly interrupts: Interrupts;
   readonly view: PlanView;
+  readonly live?: ApplyView | undefined;
   readonly prompt?: PlanReviewer | undefined;
   /** Called before an apply that needs no approval, instead of the prompt. */
   readonly beforeUnaskedApply?: ((project: PlanRequest["project"]) => Promise<void>) | undefined;
@@ -84,10 +87,14 @@ function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
   return extra?.kind !== "check" || extra.objectKind !== "check";
 }
 
-function watchInTerminal({ context, interrupts, view }: ShownJob, { options }: PlanRequest): RunHooks["watch"] {
+function watchInTerminal({ context, interrupts, view, live }: ShownJob, { options }: PlanRequest): RunHooks["watch"] {
   const { refresh = true, targets = [], excludes = [], invoke } = options;
   const readsAll = refresh && targets.length + excludes.length === 0 && invoke === undefined;
   return (operation, work) => {
+    if (operation.kind === "apply" && live !== undefined) {
+      const onEvent = both((event: EngineEvent) => live.record(event), showProgress(context, live));
+      return interrupts.during(() => live.during([operation.plan], () => work(onEvent)));
+    }
     const isPlan = operation.kind === "plan";
     const progress = showProgress(isPlan && view.format === "summary" ? { ...context, concise: true } : context);
     const shown = isPlan && !readsAll ? { ...operation, state: undefined } : operation;

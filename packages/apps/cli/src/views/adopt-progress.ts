@@ -25,7 +25,7 @@ export async function withAdoptProgress<T>(
   const screen = context.terminal.style.enabled ? watchedScreen(context) : undefined;
   let last: AdoptProgress | undefined;
   if (screen !== undefined) {
-    const stop = showStatus(screen, () => (last ? [progressLine(last)] : []));
+    const { stop } = showStatus(screen, () => (last ? [progressLine(last)] : []));
     return work((progress) => {
       last = progress;
     }).finally(stop);

@@ -1,10 +1,19 @@
 import type { EngineEvent } from "@landform/engine";
 import type { DownloadProgress } from "@landform/installer";
+import type { Screen } from "../terminal.js";
+import type { ApplyView } from "./live/apply-view.js";
 import type { Operation } from "./live/operation-status.js";
 import { watchedScreen } from "./output-mode.js";
 import type { ViewContext } from "./view-context.js";
 
 type Work<Event, Result> = (onEvent: (event: Event) => void) => Promise<Result>;
+
+/** The live view for an apply, if a person is watching. Under another name, such as `terraform`, the usual lines stay. */
+export async function openApplyView(context: ViewContext): Promise<ApplyView | undefined> {
+  const screen = screenForStatus(context);
+  if (screen === undefined || !/^landform/i.test(context.program)) return undefined;
+  return new (await import("./live/apply-view.js")).ApplyView(screen);
+}
 
 /** Run a plan or an apply. In a terminal, the events that it reports update a status below the output. */
 export function withOperationStatus<T>(context: ViewContext, operation: Operation, work: Work<EngineEvent, T>) {
@@ -24,9 +33,13 @@ async function withStatus<Event, Result>(
   work: Work<Event, Result>,
   load: () => Promise<{ readonly onEvent: (event: Event) => void; readonly lines: () => readonly string[] }>,
 ): Promise<Result> {
-  const screen = watchedScreen(context);
-  // Turning colours off disables other escape sequences too.
-  if (screen === undefined || !context.terminal.style.enabled || context.concise) return work(() => {});
+  const screen = screenForStatus(context);
+  if (screen === undefined) return work(() => {});
   const [status, { showStatus }] = await Promise.all([load(), import("./live/status-area.js")]);
-  return work(status.onEvent).finally(showStatus(screen, status.lines));
+  return work(status.onEvent).finally(showStatus(screen, status.lines).stop);
+}
+
+function screenForStatus(context: ViewContext): Screen | undefined {
+  // Turning colours off disables other escape sequences too.
+  return context.terminal.style.enabled && !context.concise ? watchedScreen(context) : undefined;
 }

@@ -29,6 +29,8 @@ export interface RootsReview {
   /** Called after each round, with its roots and the outcomes of all rounds so far. */
   readonly onApplied?: (roots: readonly RootPlan[], outcomes: ReadonlyMap<string, RootOutcome>) => void;
   readonly onProgress?: (progress: RootsProgress) => void;
+  /** Runs `work`, which applies the approved roots of one round. */
+  readonly watch?: <T>(roots: readonly RootPlan[], work: () => Promise<T>) => Promise<T>;
   /**
    * Plans the named roots for the next round, given the plans applied so far. Without it, only one round is applied.
    */
@@ -40,6 +42,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
   const outcomes = new Map<string, RootOutcome>();
   const applied: RootPlan[] = [];
   const options = { canPlanAgain: review.replan !== undefined, onProgress: review.onProgress };
+  const { watch = (_, work) => work() } = review;
   let status: RootsResult["status"] = "complete";
   const end = (final: RootsResult["status"]) => {
     status = final;
@@ -49,7 +52,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
     async apply(plan, round) {
       const approved = await reviewRound(plan, round, review, run);
       if (approved === undefined) return end("refused");
-      const { outcomes: ended, postponed } = await applyRound(approved, options, run);
+      const { outcomes: ended, postponed } = await watch(approved.roots, () => applyRound(approved, options, run));
       for (const outcome of ended) {
         const earlier = outcomes.get(outcome.name)?.counts ?? [];
         outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });

@@ -1,40 +1,48 @@
 import process from "node:process";
 import type { Screen } from "../../terminal.js";
+import { truncated, widthOf } from "./text-width.js";
 
 /** This is also the delay before the first drawing, so that a short run shows nothing. */
 const intervalMs = 250;
 
+export interface StatusArea {
+  /** Render the lines now, ahead of the next interval. */
+  readonly redraw: () => void;
+  readonly stop: () => void;
+}
+
 /**
- * Keep the lines that `render` returns below the terminal's scrolling output, until the returned function is called.
+ * Keep the lines that `render` returns below the terminal's scrolling output, until `stop` is called.
  * Lines must have no control characters; they are cut to the screen's size.
  */
-export function showStatus(screen: Screen, render: () => readonly string[]): () => void {
+export function showStatus(screen: Screen, render: () => readonly string[]): StatusArea {
   let lines: readonly string[] = [];
-  let drawnRows = 0;
+  let drawnLines: readonly string[] = [];
   let isAtLineStart = true;
   const erased = (): string => {
-    const rows = drawnRows;
-    drawnRows = 0;
+    const rows = drawnLines.reduce((sum, line) => sum + rowsOf(line, screen.size.columns), 0);
+    drawnLines = [];
     return rows === 0 ? "" : `\r\u001b[${rows}A\u001b[J`;
   };
   const drawn = (): string => {
     if (!isAtLineStart || lines.length === 0) return "";
-    drawnRows = lines.length;
-    // Wide characters could make a line wrap, so wrapping is off meanwhile.
+    drawnLines = lines;
+    // A terminal that gives a character another width could wrap a line, so wrapping is off meanwhile.
     return `\u001b[?7l${lines.join("\n")}\n\u001b[?7h`;
   };
   const write = (text: string): void => {
     if (text !== "") screen.write(text);
   };
-  const timer = setInterval(() => {
+  const redraw = (): void => {
     const { rows, columns } = screen.size;
     const next = render()
       .slice(0, Math.max(0, rows - 2))
-      .map((line) => fitted(line, columns - 1));
+      .map((line) => truncated(line, columns - 1));
     if (next.join("\n") === lines.join("\n")) return;
     lines = next;
     write(`${erased()}${drawn()}`);
-  }, intervalMs).unref();
+  };
+  const timer = setInterval(redraw, intervalMs).unref();
   screen.overlay = {
     around(text, print) {
       if (text === "") return;
@@ -51,7 +59,7 @@ export function showStatus(screen: Screen, render: () => readonly string[]): () 
     write(erased());
   };
   process.once("exit", stop);
-  return stop;
+  return { redraw, stop };
 }
 
 /** `[######--------------]` */
@@ -60,6 +68,7 @@ export function progressBar(done: number, total: number): string {
   return `[${"#".repeat(filled).padEnd(20, "-")}]`;
 }
 
-function fitted(line: string, width: number): string {
-  return line.length <= width ? line : `${line.slice(0, Math.max(0, width - 3))}...`;
+/** A line has fitted when it was drawn, but terminals wrap it again when their window narrows. */
+function rowsOf(line: string, columns: number): number {
+  return columns > 0 ? Math.max(1, Math.ceil(widthOf(line) / columns)) : 1;
 }

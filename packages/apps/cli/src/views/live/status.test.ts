@@ -70,8 +70,8 @@ describe("showStatus", () => {
       if (rows !== undefined) shown = shown.replace(new RegExp(`(.*\\n){${rows}}$`), "");
       shown += rest.replaceAll(/<\?7[lh]/g, "");
     };
-    const screen: Screen = { size: { rows: 4, columns: 11 }, write };
-    const stop = showStatus(screen, () => ["status", "a line that is too long", "no room"]);
+    const screen: Screen = { size: { rows: 4, columns: 11 }, promptMs: 0, write };
+    const { stop } = showStatus(screen, () => ["status", "a line that is too long", "no room"]);
     vi.advanceTimersByTime(1000);
     screen.overlay?.around("one\n", write);
     expect(shown).toBe("one\nstatus\na line ...\n");
