@@ -17,6 +17,7 @@ export const isAvailable = {
   gitea: haveGitea,
   moto_server: haveMoto,
   "network namespaces": spawnSync("unshare", ["--net", "ip", "link"]).status === 0,
+  script: isOnPath("script"),
   terraform: haveTerraform,
   "terragrunt 1.0": existsSync(terragrunt),
   tflint: isOnPath("tflint"),
@@ -50,6 +51,12 @@ const commands: readonly Benchmark[] = [
   },
   { script: "growth.mjs", options: "--scale 0 --usual-only", prints: /-var=zone=b` \| \d/ },
   { script: "one-of-many.mjs", options: "1 2 1", prints: /-changed-since=HEAD` \| \d/ },
+  {
+    script: "live-view.mjs",
+    options: "--objects=2 --runs=1",
+    needs: ["GNU time", "script"],
+    prints: /ratio \d/,
+  },
   { script: "typescript.mjs", options: "2 1", prints: /TypeScript, written out\W+\d/ },
   {
     script: "yaml-summary.mjs",
