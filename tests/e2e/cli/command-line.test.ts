@@ -65,6 +65,14 @@ describe("the command line", () => {
     expect(/\n*$/.exec(stderr)?.[0]).toBe(spaced ? "\n\n" : "\n");
   });
 
+  it.each(["", "plan", "state", "state mv", "apply -all", "hcl validate"])("has help %s", async (words) => {
+    const argv = words.split(" ").filter(Boolean);
+    const box = sandbox({ "main.tf": "a {\n" });
+    const help = await box.run(["help", ...argv]);
+    expect(help).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Usage: landform /) });
+    expect(help).toEqual(await box.run([...argv, "-help"]));
+  });
+
   it("knows workspaces by their old name, and says so", async () => {
     const { code, stdout, stderr } = await sandbox(files).run(["env", "list", "-no-color"], { dialect: "terraform" });
     expect(stdout).toMatch(

@@ -1,8 +1,9 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { commandOf, hasFeature, isLaterThanKnown, laterThanKnownText, ownNameOf } from "@landform/dialect";
+import { commandOf, hasFeature, isLaterThanKnown, isOwnName, laterThanKnownText, ownNameOf } from "@landform/dialect";
 import { currentWorkspace, isWorkspaceName } from "@landform/project";
 import { isReadOnlyMode } from "@landform/system";
 import type { GlobalOptions } from "./arguments/global-options.js";
+import { similarCommand } from "./arguments/similar-command.js";
 import type { CommandContext } from "./command.js";
 import { renderCommandList, renderCommandsByTask, renderFamily } from "./commands/command-list.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
@@ -26,7 +27,7 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
   }
   const found = commandNamed(name);
   if (found === undefined) {
-    terminal.err(await unknownCommand(name, context));
+    terminal.err(unknownCommand(name, context));
     return 1;
   }
   if (options.hasStrayFlags) {
@@ -45,7 +46,7 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
   const asksHelp = options.help || (member !== undefined && /^--?(help|h)$/.test(member));
   if (found.load !== undefined && (!asksHelp || found.hasOwnHelp))
     return runCommand({ load: found.load }, name, rest, options.help, context);
-  if (member !== undefined && !asksHelp) terminal.err(await memberSuggestion(name, member, found));
+  if (member !== undefined && !asksHelp) terminal.err(memberSuggestion(name, member, found));
   terminal.out(renderFamily(name, found, program));
   return asksHelp ? 0 : 1;
 }
@@ -187,15 +188,13 @@ const withoutState: ReadonlySet<string> = new Set([
 const strayFlags =
   "Invalid flags before the subcommand. Only global options such as -chdir go\nthere: move the others after it.\n";
 
-async function memberSuggestion(name: string, member: string, { members }: CommandFamily): Promise<string> {
-  const { nearestName } = await import("./groups/text.js");
-  const nearest = nearestName(member, Object.keys(members));
+function memberSuggestion(name: string, member: string, { members }: CommandFamily): string {
+  const nearest = similarCommand(member, Object.keys(members));
   return nearest === undefined ? "" : `There is no command "${name} ${member}". Did you mean "${name} ${nearest}"?\n\n`;
 }
 
-async function unknownCommand(name: string, { dialect, program }: CommandContext): Promise<string> {
-  const { nearestName } = await import("./groups/text.js");
-  const nearest = nearestName(name, Object.keys(commands));
+function unknownCommand(name: string, { dialect, program }: CommandContext): string {
+  const nearest = similarCommand(name, [...Object.keys(commands), ...(isOwnName(program) ? ["help"] : [])]);
   const suggestion = nearest === undefined ? "" : ` Did you mean "${nearest}"?`;
   return `${ownNameOf(dialect)} has no command named "${name}".${suggestion}\n\nFor the list of commands, run:\n  ${program} -help\n\n`;
 }

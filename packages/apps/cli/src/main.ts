@@ -7,6 +7,7 @@ import type { EmbeddedProvider } from "@landform/installer";
 import { homeDirectory, landformVersion, mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import { environmentArguments } from "./arguments/environment-arguments.js";
 import { type GlobalOptions, parseGlobalOptions } from "./arguments/global-options.js";
+import { withHelpAsOption } from "./arguments/help-command.js";
 import { formatArguments } from "./arguments/loggable-arguments.js";
 import { intendedPlanFile } from "./arguments/plan-output.js";
 import { takeTofuViewFlags, takeViewFlags, usualView, type ViewFlags } from "./arguments/view-flags.js";
@@ -56,12 +57,13 @@ export async function main(
 
 async function run(
   executable: string,
-  { argv, env: givenEnv, error: untranslated, nothingToRun, unitCommand }: Translation,
+  { argv: typed, env: givenEnv, error: untranslated, nothingToRun, unitCommand }: Translation,
   { providers = [], openTerminal = processTerminal }: MainOptions,
 ): Promise<number> {
   const program = path.basename(executable);
+  const argv = withHelpAsOption(typed, program);
   const typing = completionLine(givenEnv);
-  const given = readCommandLine(typing?.words ?? argv, givenEnv);
+  const given = readCommandLine(typing ? withHelpAsOption(typing.words, program) : argv, givenEnv);
   const view = takeViewFlags(given.rest);
   const opened = openTerminal({ color: wantsColor(view, givenEnv) });
   // Nothing but answers may be read by a shell.

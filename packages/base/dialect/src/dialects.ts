@@ -71,6 +71,11 @@ export function ownNameOf(dialect: Dialect): string {
   return dialect.command ?? dialect.productName;
 }
 
+/** Whether an executable with this name is landform itself, and not a link that stands in for another tool. */
+export function isOwnName(program: string): boolean {
+  return /^landform/i.test(program);
+}
+
 /** Says that `name` is no dialect, and which names are. */
 export function unknownDialectText(name: string): string {
   return `There is no dialect ${JSON.stringify(name)}. Use terraform or tofu, alone or with a release, such as terraform-1.14.0. landform knows ${describeSeries("terraform")} and ${describeSeries("tofu")}.`;

@@ -13,6 +13,7 @@ export { dialectAdvice, featureNote } from "./dialect-notes.js";
 export {
   dialectNamed,
   dialects,
+  isOwnName,
   languageOf,
   likeliestRelease,
   nameOf,

@@ -8,3 +8,8 @@ it("the help by task has each listed command once, with its summary", () => {
   expect(lines).toContain("  plan          Show changes required by the current configuration");
   expect(lines).toEqual(commandLines(renderCommandList("terraform")));
 });
+
+it("the first screen mentions -all and compare", () => {
+  const screen = renderCommandsByTask("landform").split("\n").slice(0, 23).join("\n");
+  expect(screen).toMatch(/ -all\b.*\n {2}compare /s);
+});

@@ -3,7 +3,7 @@ import { type CommandFamily, commandNamed, commands, familyUsage, isFamily, isLi
 
 /** Every listed command, under the task that it serves. */
 const commandsByTask: Readonly<Record<string, readonly string[]>> = {
-  "Plan and apply": ["init", "plan", "apply", "destroy"],
+  "Plan and apply": ["init", "plan", "apply", "destroy", "compare"],
   "Understand a plan or a state": ["why", "show", "output", "console", "graph"],
   "Write and check code": ["fmt", "validate", "lint", "test", "moves", "drift", "lsp"],
   "Manage the state": ["state", "workspace", "import", "adopt", "query", "refresh", "taint", "untaint", "force-unlock"],
@@ -11,7 +11,7 @@ const commandsByTask: Readonly<Record<string, readonly string[]>> = {
   "Work in a team": ["ci", "server", "worker", "migrate", "login", "logout"],
   "Use TypeScript": ["types", "synth"],
   "Use Terragrunt's files": ["find", "list", "hcl", "render", "stack", "backend"],
-  "About landform": ["compare", "version", "metadata"],
+  "About landform": ["version", "metadata"],
 };
 
 const globalOptions = `Global options (before the subcommand):
@@ -30,6 +30,9 @@ const globalOptions = `Global options (before the subcommand):
 export function renderCommandsByTask(program: string): string {
   const groups = Object.entries(commandsByTask).map(([task, names]) => `${task}:\n${renderSummaries(names)}`);
   return `Usage: ${program} [global options] <subcommand> [args]
+
+With -all, commands such as plan and apply run in every root module below here.
+For the options of a command, run "${program} help COMMAND".
 
 ${groups.join("\n\n")}
 

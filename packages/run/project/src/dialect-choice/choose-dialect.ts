@@ -1,6 +1,14 @@
 import path from "node:path";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { type Dialect, dialectNamed, dialects, type FeatureName, type Tool, withFeatures } from "@landform/dialect";
+import {
+  type Dialect,
+  dialectNamed,
+  dialects,
+  type FeatureName,
+  isOwnName,
+  type Tool,
+  withFeatures,
+} from "@landform/dialect";
 import { dataDirectoryName } from "@landform/installer";
 import { decodeText } from "@landform/system";
 import { attempt, directoriesUpwards, namesIn, readIfPresent } from "../evidence-files.js";
@@ -58,8 +66,8 @@ export async function chooseDialect(options: ChooseDialectOptions): Promise<Dial
   const { features, ...problems } = await findFeatures(options);
   const choice = await chooseByNameOrEvidence({ ...options, ...(options.tool && { program: options.tool }), features });
   // Whoever types "landform" may not have the other tool, so messages must not tell them to run it.
-  const isOwnName = /^landform/i.test(options.program ?? "");
-  const dialect = withFeatures(isOwnName ? { ...choice.dialect, command: "landform" } : choice.dialect, features);
+  const hasOwnName = isOwnName(options.program ?? "");
+  const dialect = withFeatures(hasOwnName ? { ...choice.dialect, command: "landform" } : choice.dialect, features);
   return {
     ...choice,
     ...(choice.diagnostics.length === 0 && problems),
