@@ -169,7 +169,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)("a provider that breaks rules
     const configuration = 'resource "raw_thing" "a" {\n  count = 2\n  name = "one"\n}\n';
     const step = { configuration, command: `${apply} -consolidate-errors`, breaks: "fail-ApplyResourceChange" };
     const { text } = await traceOf("landform", providers, [inTofu(step)]);
-    expect(text.match(/(?<=A new object for )\S+/g)?.toSorted()).toEqual(["raw_thing.a[0]", "raw_thing.a[1]"]);
+    expect(text.match(/(?<=^ {2}- )\S+/gm)).toEqual(["raw_thing.a[0]", "raw_thing.a[1]"]);
   });
 
   it.each([

@@ -74,6 +74,78 @@ describe("interrupts", () => {
     expect(planned.stdout + planned.stderr).toMatch(/may have been created.*\n.*- time_sleep.wait \(create\)/);
   });
 
+  describe("during several creates", () => {
+    const sleeps = 'resource "time_sleep" "wait" {\n  count = 2\n  create_duration = "60s"\n}\n';
+    const listOf = (...names: string[]) =>
+      `These objects may have been created, but are not in the state:\n${names.map((name) => `  - ${name}\n`).join("")}\nLook for them`;
+
+    async function interrupted(files: Record<string, string>, all: string[], view: string, creates: number) {
+      const box = sandbox(files);
+      await box.run(["init", ...all]);
+      return box.run(["apply", ...all, "-auto-approve", view], {
+        onStart(child) {
+          let text = "";
+          const haveStarted = () => text.split("Creating...").length > creates;
+          child.stdout?.on("data", (part) => {
+            if (haveStarted()) return;
+            text += part;
+            if (haveStarted()) setTimeout(() => child.kill("SIGINT"), 1000);
+          });
+        },
+      });
+    }
+
+    it("one lists the objects once, after an error for each", async () => {
+      const { stderr } = await interrupted({ "main.tf": sleeps }, [], "-no-color", 2);
+      expect(stderr.match(/with time_sleep|may have been/g)).toEqual([
+        "with time_sleep",
+        "with time_sleep",
+        "may have been",
+      ]);
+      expect(stderr).toContain(listOf("time_sleep.wait[0]", "time_sleep.wait[1]"));
+    });
+
+    it("one list has the objects of all roots, even if their errors are the same", async () => {
+      const root = `${sleeps}terraform {\n  backend "local" {}\n}\n`;
+      const { stderr } = await interrupted({ "a/main.tf": root, "b/main.tf": root }, ["-all"], "-no-color", 4);
+      expect(stderr.match(/may have been/g)).toHaveLength(1);
+      const names = ["a", "b"].flatMap((name) => [0, 1].map((key) => `[${name}] time_sleep.wait[${key}]`));
+      expect(stderr).toContain(listOf(...names));
+    });
+
+    it("programs get each error, and the list as a log line", async () => {
+      const { stdout } = await interrupted({ "main.tf": sleeps }, [], "-json", 2);
+      const events = stdout
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line));
+      expect(events.filter(({ type }) => type === "apply_errored")).toHaveLength(2);
+      expect(events.filter(({ diagnostic }) => diagnostic?.address)).toHaveLength(2);
+      expect(events.filter((event) => event["@message"].includes("may have been"))).toMatchObject([
+        { type: "log", "@message": expect.stringContaining(listOf("time_sleep.wait[0]", "time_sleep.wait[1]")) },
+      ]);
+    });
+  });
+
+  it("a wait for a local lock names the holder, and its error does not advise force-unlock", async () => {
+    const box = await prepared();
+    const waiting = ["-no-color", "-lock-timeout=2s"];
+    let others: ReturnType<typeof box.run>[] = [];
+    await box.run(["apply", "-auto-approve", "-no-color"], {
+      onStart: (child) =>
+        untilSleeping(child, () => {
+          others = [["plan"], ["plan", "-all"]].map((argv) => box.run([...argv, ...waiting], { onStart() {} }));
+          void Promise.allSettled(others).then(() => child.kill("SIGINT"));
+        }),
+    });
+    expect(others).toHaveLength(2);
+    for (const { stdout, stderr } of await Promise.all(others)) {
+      expect(stdout.match(/^(\[\S+\] )?Waiting for the lock held by \S+ \(apply, since .* UTC\)\.$/gm)).toHaveLength(1);
+      expect(stderr).toContain("Error acquiring the state lock");
+      expect(stderr).not.toContain("force-unlock");
+    }
+  });
+
   it("are lines like all others for programs", async () => {
     const box = await prepared();
     const { code, stdout, stderr } = await box.run(["apply", "-auto-approve", "-json"], {

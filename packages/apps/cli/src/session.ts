@@ -17,12 +17,11 @@ import {
   stateOptionsFor,
   type VariableOption,
 } from "@landform/project";
-import type { LockStep } from "@landform/state";
 import type { CommandContext } from "./command.js";
 import { followingSecrets } from "./follow-secrets.js";
 import { projectOptions } from "./project-options.js";
 import { showStateOwner } from "./state-owner.js";
-import { showsText } from "./views/output-mode.js";
+import { showLockHolder, showSlowLock } from "./views/lock-wait.js";
 import { report, showNotice } from "./views/report.js";
 import { showUndo } from "./views/show-undo.js";
 import { withKnownFromWorkspace } from "./workspace-known.js";
@@ -189,17 +188,10 @@ export function stateAccess(context: CommandContext, flags: StateFlagValues, isO
     stateOutPath: flags["state-out"],
     backupPath: flags.backup,
     ignoreRemoteVersion: flags["ignore-remote-version"],
-    onSlowLock: (step) => showLockWait(shown, step),
+    onSlowLock: (step) => showSlowLock(shown, step),
+    onLockWait: (holder) => showLockHolder(shown, holder),
     onNotice: showNotice(shown),
   };
-}
-
-/** Where programs read the standard output, the message goes to standard error. */
-function showLockWait(context: CommandContext, step: LockStep): void {
-  const message = `${step === "acquire" ? "Acquiring" : "Releasing"} state lock. This may take a few moments...`;
-  const { out, err } = context.terminal;
-  if (showsText(context)) (context.printsDocument === true ? err : out)(`${message}\n`);
-  context.jsonLog?.line({ level: "info", message, fields: { type: `state_lock_${step}` } });
 }
 
 /** Call `use`, then always close the state. A failure to unlock is shown and makes the exit code 1. */

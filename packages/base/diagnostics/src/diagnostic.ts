@@ -85,6 +85,12 @@ export interface UnknownOutcome {
   readonly action: string;
 }
 
+/** An object that a provider may have created, but that is not in the state. `root` is set in a run of many roots. */
+export interface LostObject {
+  readonly address: string;
+  readonly root?: string;
+}
+
 export type CheckedKind = "resource" | "output" | "check" | "var";
 
 export type DiagnosticExtra =
@@ -132,8 +138,8 @@ export type DiagnosticExtra =
   | { readonly kind: "failedRead" | "missingProviderInstance"; readonly provider: string; readonly object: string }
   /** A plugin's schemas could not be loaded. */
   | { readonly kind: "missingSchema"; readonly reason: string }
-  /** The note names an object that may exist without being in the state. */
-  | { readonly kind: "lostObject" }
+  /** A failed create may have left an object that is not in the state. `object` is set while the note advises on it. */
+  | { readonly kind: "lostObject"; readonly object?: LostObject }
   /** The apply left these objects unchanged, but they vanished or were emptied when it replaced what they refer to. */
   | { readonly kind: "lost-objects"; readonly addresses: readonly string[] }
   /** The provider accepted an update of these objects, but a read afterwards did not find the new values. */

@@ -13,6 +13,7 @@ export type {
   ExpressionValue,
   Fix,
   FunctionCallContext,
+  LostObject,
   Severity,
   TextEdit,
   UnknownOutcome,
@@ -31,6 +32,15 @@ export { formatCount, formatMebibytes, limits } from "./limits.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";
 export { type LogSettings, logSettings } from "./log-settings.js";
 export { isLossWarning, type LossWarning } from "./loss-warning.js";
+export {
+  describeLostObjects,
+  gatherLostObjects,
+  lostObjectsOf,
+  renderLostObjects,
+  withLostObject,
+  withoutLostAdvice,
+  withRootOfLostObject,
+} from "./lost-object.js";
 export { memoize, once, oncePerKey } from "./memoize.js";
 export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";

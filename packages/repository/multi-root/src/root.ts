@@ -12,6 +12,7 @@ import {
   type RootBlocks,
   type RootNaming,
 } from "@landform/repository/roots";
+import type { LockInfo } from "@landform/state";
 import type { ProcessEnvironment } from "@landform/system";
 import type { Filter } from "@landform/terragrunt";
 import type { RootMove } from "./root-move.js";
@@ -136,6 +137,8 @@ export interface RootsRun {
   /** Receives the policies' findings instead of `report`. They are also in the root's plan. */
   readonly reportFindings?: (root: string, findings: readonly Diagnostic[], sources?: SourceLookup) => void;
   readonly onEvent?: (root: string, event: EngineEvent) => void;
+  /** Called once for each run whose lock a root waits for. */
+  readonly onWaitForLock?: (root: string, holder: LockInfo) => void;
   /** Receives the JSON of a state that could not be saved anywhere. */
   readonly onUnsavedState?: (root: string, stateJson: string) => void;
   /** When aborted, no further root starts, and those that run stop as usual. */

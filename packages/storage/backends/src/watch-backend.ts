@@ -63,6 +63,7 @@ function watchLocking(locking: StateLocking, watchdog: Watchdog): StateLocking {
   return {
     hidesHolder: locking.hidesHolder === true,
     endsWithConnection: locking.endsWithConnection === true,
+    endsWithProcess: locking.endsWithProcess === true,
     tryLock: (info) => watchdog.watch(() => locking.tryLock(info), failed),
     unlock: (id) => watchdog.watch(() => locking.unlock(id), failed),
     ...(holder && { holder: () => watchdog.watch(holder.bind(locking), failed) }),

@@ -14,11 +14,12 @@ const held = (holder, more = {}) => ({ kind: "held", message: "locked", holder, 
 const names = (value) => async () => ({ kind: "done", value });
 
 /** The store gives these answers, and repeats the last. `tries` are the seconds at which it was asked. */
-async function acquire(answers, { holder, unlocks = true, ...options } = {}) {
+async function acquire(answers, { holder, endsWithProcess, unlocks = true, ...options } = {}) {
   const started = performance.now();
   const [tries, released] = [[], []];
   const locking = {
     holder,
+    endsWithProcess,
     async tryLock() {
       tries.push((performance.now() - started) / 1000);
       return answers[tries.length - 1] ?? answers.at(-1);
@@ -50,6 +51,15 @@ describe("waiting for a lock", () => {
     ["has no pause if the store advises that", [held(undefined, { retryNow: true }), locked], { tries: [0, 0] }],
   ])("%s", async (_, answers, want) => {
     expect(await acquire(answers, { timeoutMs: 60_000 })).toMatchObject(want);
+  });
+
+  it.each([
+    ["each holder once", [held(other), held(other), held({ ...other, id: "next" }), locked], ["other-id", "next"]],
+    ["no unknown holder", [held(undefined, { retryLater: true }), locked], []],
+  ])("names %s, after the usual notice", async (_, answers, want) => {
+    const said = [];
+    await acquire(answers, { timeoutMs: 60_000, onSlow: (step) => said.push(step), onWait: ({ id }) => said.push(id) });
+    expect(said).toEqual(["acquire", ...want]);
   });
 
   it("needs a timeout", async () => {
@@ -98,6 +108,21 @@ describe("errors", () => {
         extra: { kind: "lockHeld", id: "other-id", who: "ann@laptop" },
       },
     ]);
+  });
+
+  it.each([held(other), held(undefined), failed])(
+    "advise force-unlock, except for a local file: $kind",
+    async (answer) => {
+      expect((await acquire([answer])).diagnostics[0].detail).toContain("force-unlock");
+      expect((await acquire([answer], { endsWithProcess: true })).diagnostics[0].detail).not.toContain("force-unlock");
+    },
+  );
+
+  it("do not advise force-unlock for a local lock that cannot be released", async () => {
+    const [{ detail }] = await releaseStateLock({ endsWithProcess: true, unlock: async () => failed }, "own-id", {
+      dialect,
+    });
+    expect(detail).not.toContain("force-unlock");
   });
 
   it("name no holder if locking itself fails", async () => {

@@ -11,6 +11,8 @@ export interface LockOptions {
   readonly signal?: AbortSignal;
   /** Called once when it takes longer than a person wants to wait without a word. */
   readonly onSlow?: (step: LockStep) => void;
+  /** Called once for each holder that it waits for, after `onSlow`. */
+  readonly onWait?: ((holder: LockInfo) => void) | undefined;
 }
 
 export type LockStep = "acquire" | "release";
@@ -25,12 +27,16 @@ export async function acquireStateLock(
   info: LockInfo,
   options: LockOptions,
 ): Promise<WithDiagnostics<string | undefined>> {
-  const attempt = await withSlowNotice(options, "acquire", () => tryUntil(locking, info, options));
+  const attempt = await withSlowNotice(
+    () => options.onSlow?.("acquire"),
+    () => tryUntil(locking, info, options),
+  );
   if (attempt.kind === "locked") return { value: attempt.id, diagnostics: attempt.diagnostics };
   const holder = attempt.kind === "held" ? attempt.holder : undefined;
   const message = messageWithHolder(attempt.message, holder);
   const extra = holder && ({ kind: "lockHeld", id: holder.id, who: holder.who } as const);
-  return { value: undefined, diagnostics: [{ ...lockError(message, options.dialect), ...(extra && { extra }) }] };
+  const error = lockError("Error acquiring the state lock", message, acquireAdvice(locking, attempt, options.dialect));
+  return { value: undefined, diagnostics: [{ ...error, ...(extra && { extra }) }] };
 }
 
 /** Give the lock up. `onSlow` as for taking it. */
@@ -39,21 +45,31 @@ export async function releaseStateLock(
   id: string,
   options: Pick<LockOptions, "dialect" | "onSlow">,
 ): Promise<readonly Diagnostic[]> {
-  const result = await withSlowNotice(options, "release", () => locking.unlock(id));
+  const result = await withSlowNotice(
+    () => options.onSlow?.("release"),
+    () => locking.unlock(id),
+  );
   if (result.kind === "unlocked") return [];
-  return [unlockError(messageWithHolder(result.message, result.holder), options.dialect)];
+  const message = messageWithHolder(result.message, result.holder);
+  return [lockError("Error releasing the state lock", message, releaseAdvice(locking, options.dialect))];
 }
 
 /** Until locked, hopeless or out of time; waits 1 s after the first try, then twice as long each time, up to 16 s. */
 async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOptions): Promise<LockAttempt> {
   const ended = options.timeoutMs > 0 ? timeoutSignal(options.timeoutMs, options.signal) : undefined;
+  let namedId: string | undefined;
   for (let delayMs = firstDelayMs; ; ) {
     const attempt = await tryOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;
     const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
     if (!mayBeReleased || ended === undefined) return attempt;
-    if (!(await sleepUnlessEnded(delayMs, ended))) return attempt;
+    const { holder } = attempt;
+    const nameHolder = (): void => {
+      if (holder !== undefined && holder.id !== namedId) options.onWait?.(holder);
+      namedId = holder?.id ?? namedId;
+    };
+    if (!(await withSlowNotice(nameHolder, () => sleepUnlessEnded(delayMs, ended)))) return attempt;
     delayMs = Math.min(delayMs * 2, longestDelayMs);
   }
 }
@@ -74,12 +90,8 @@ async function currentHolder(locking: StateLocking): Promise<LockInfo | undefine
   return result?.kind === "done" ? result.value : undefined;
 }
 
-async function withSlowNotice<T>(
-  { onSlow }: Pick<LockOptions, "onSlow">,
-  step: LockStep,
-  work: () => Promise<T>,
-): Promise<T> {
-  const timer = onSlow === undefined ? undefined : setTimeout(onSlow, slowAfterMs, step);
+async function withSlowNotice<T>(notice: () => void, work: () => Promise<T>): Promise<T> {
+  const timer = setTimeout(notice, slowAfterMs);
   try {
     return await work();
   } finally {
@@ -91,20 +103,22 @@ function messageWithHolder(message: string, holder: LockInfo | undefined): strin
   return holder === undefined ? message : `${message}\n${describeLock(holder)}`;
 }
 
-function lockError(message: string, dialect: Dialect): Diagnostic {
-  return {
-    severity: "error",
-    summary: "Error acquiring the state lock",
-    detail: `Error message: ${message}\n\nIf another run is using this state, wait for it, or retry with -lock-timeout=5m. If that run has ended and left its lock behind, release it with "${unlockCommand(dialect)}" and the lock's ID.`,
-  };
+function lockError(summary: string, message: string, advice: string): Diagnostic {
+  return { severity: "error", summary, detail: `Error message: ${message}\n\n${advice}` };
 }
 
-function unlockError(message: string, dialect: Dialect): Diagnostic {
-  return {
-    severity: "error",
-    summary: "Error releasing the state lock",
-    detail: `Error message: ${message}\n\nThe state may still be locked, which would block the next run. If so, make sure that no other run is active, then release the lock with "${unlockCommand(dialect)}" and its ID.`,
-  };
+function acquireAdvice({ endsWithProcess }: StateLocking, attempt: LockAttempt, dialect: Dialect): string {
+  if (endsWithProcess !== true)
+    return `If another run is using this state, wait for it, or retry with -lock-timeout=5m. If that run has ended and left its lock behind, release it with "${unlockCommand(dialect)}" and the lock's ID.`;
+  return attempt.kind === "held"
+    ? "Another run is using this state. Wait for it, or retry with -lock-timeout=5m. The lock of a local state ends with its process, so look for a command that is still running or suspended."
+    : "Check that you may write the state file and its directory, and that their file system supports locks.";
+}
+
+function releaseAdvice({ endsWithProcess }: StateLocking, dialect: Dialect): string {
+  return endsWithProcess === true
+    ? "The lock of a local state ends with its process, so it will not block the next run."
+    : `The state may still be locked, which would block the next run. If so, make sure that no other run is active, then release the lock with "${unlockCommand(dialect)}" and its ID.`;
 }
 
 function unlockCommand(dialect: Dialect): string {

@@ -69,6 +69,8 @@ export interface StateLocking {
   readonly hidesHolder?: boolean;
   /** The server releases the lock when its holder's connection ends, so the lock needs no heartbeat. */
   readonly endsWithConnection?: boolean;
+  /** The lock of a local file. It ends with the process that holds it, and no other process can release it. */
+  readonly endsWithProcess?: boolean;
 }
 
 export type LockStatus = "held" | "lost" | "unknown";

@@ -1,14 +1,28 @@
 import path from "node:path";
-import { addToGroup, type Diagnostic, escapeLine, shownDetail } from "@landform/diagnostics";
+import {
+  addToGroup,
+  type Diagnostic,
+  escapeLine,
+  type LostObject,
+  lostObjectsOf,
+  renderLostObjects,
+  shownDetail,
+  withoutLostAdvice,
+} from "@landform/diagnostics";
 import type { RootsRun } from "@landform/multi-root";
 import type { CommandContext } from "../command.js";
+import { showLockHolder } from "../views/lock-wait.js";
 import { showProgress } from "../views/progress.js";
 import { afterSummary, report } from "../views/report.js";
 
-export interface RootListeners extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onUnsavedState"> {
+export interface RootListeners
+  extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onUnsavedState" | "onWaitForLock"> {
   /** The errors that each root has reported. */
   readonly errors: ReadonlyMap<string, readonly Diagnostic[]>;
-  /** Name the roots whose messages were left out since the last call, because another root had printed the same. */
+  /**
+   * Name the roots whose messages were left out since the last call, because another root had printed the same. Then
+   * list the objects that failed creates may have left in any root.
+   */
   readonly showRepeats: () => void;
 }
 
@@ -19,6 +33,7 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
   const progress = new Map<string, ReturnType<typeof showProgress>>();
   const errors = new Map<string, Diagnostic[]>();
   const seen = new Map<string, { readonly diagnostic: Diagnostic; readonly root: string; repeats: Set<string> }>();
+  const lost: LostObject[] = [];
   const isNew = (root: string, diagnostic: Diagnostic): boolean => {
     // Units have their own copies of a module, so the directory does not count. Nor does the root in a suggested command.
     const { severity, summary, detail, address, subject } = diagnostic;
@@ -49,7 +64,8 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
     report(root, diagnostics, sources) {
       if (root === undefined) return void report(context, diagnostics, sources && { sources });
       recordErrors(root, diagnostics, sources);
-      const fresh = diagnostics.filter((each) => isNew(root, each));
+      for (const object of lostObjectsOf(diagnostics)) lost.push({ ...object, root });
+      const fresh = diagnostics.filter((each) => isNew(root, each)).map(withoutLostAdvice);
       report(inRoot(context, root), fresh, sources && { sources });
     },
     showRepeats() {
@@ -58,8 +74,9 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
         return repeats.size === 0 ? [] : `${escapeLine(text)}\n`;
       });
       for (const { repeats } of seen.values()) repeats.clear();
-      context.terminal.err([...new Set(lines)].join(""));
+      context.terminal.err([...new Set(lines)].join("") + renderLostObjects(lost.splice(0), context.terminal.width));
     },
+    onWaitForLock: (root, holder) => showLockHolder(inRoot(context, root), holder),
     onEvent(root, event) {
       if (context.printsDocument === true || (isSummary && readEvents.has(event.kind))) return;
       const show = progress.get(root) ?? showProgress(inRoot(context, root));

@@ -22,6 +22,7 @@ import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
 import { isBelowRootsFile } from "../roots-file.js";
 import { closingSession } from "../session.js";
+import { showLockHolder } from "../views/lock-wait.js";
 import { type Message, refuse, showMessage } from "../views/message.js";
 import { report, showNotice } from "../views/report.js";
 import { tooManyArguments, usageError, wrongArguments } from "../views/usage-error.js";
@@ -140,6 +141,7 @@ export const workspaceDelete = command(
       force,
       lock,
       lockTimeoutMs,
+      onLockWait: (holder) => showLockHolder(context, holder),
       onNotice: showNotice(context),
     });
     if (report(context, diagnostics) || outcome === "failed") return 1;
@@ -244,6 +246,7 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
     stateOptionsFor("workspace-new", {
       lock: flags.lock,
       lockTimeoutMs: flags["lock-timeout"],
+      onLockWait: (holder) => showLockHolder(context, holder),
       onNotice: showNotice(context),
     }),
   );

@@ -13,6 +13,7 @@ import {
 import type { CommandContext } from "../command.js";
 import { mayNameEnvironment } from "../root-option.js";
 import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
+import { showLockHolder } from "../views/lock-wait.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";
 import { ask } from "../views/prompt.js";
 import type { HeldWarnings } from "./hold-warnings.js";
@@ -44,7 +45,9 @@ export async function initProjectBackend(
     configOptions: flags["backend-config"],
     reconfigure: flags.reconfigure,
     migrate: flags["migrate-state"] || flags["force-copy"],
-    ...(flags.lock && { lock: { timeoutMs: flags["lock-timeout"] } }),
+    ...(flags.lock && {
+      lock: { timeoutMs: flags["lock-timeout"], onWait: (holder) => showLockHolder(context, holder) },
+    }),
     ...(changeFlag && { changeOption: `-${changeFlag}` }),
     ignoreRemoteVersion: flags["ignore-remote-version"],
     ...(mayAsk && { askName: (question: NameQuestion) => askName(question, context) }),

@@ -2,8 +2,11 @@ import {
   type ConsolidatedDiagnostic,
   consolidate,
   type Diagnostic,
+  describeLostObjects,
   escapeControls,
+  gatherLostObjects,
   hasErrors,
+  lostObjectsOf,
   renderDiagnostic,
   type SourceLookup,
   sortDiagnostics,
@@ -31,11 +34,14 @@ export function report(context: ViewContext, diagnostics: readonly Diagnostic[],
   for (const { summary } of diagnostics.filter(isInformation)) showInformation(context, summary);
   const sorted = sortDiagnostics(diagnostics.filter((each) => !isInformation(each)));
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
+  const lost = lostObjectsOf(sorted);
+  if (lost.length > 0) jsonLog?.line({ level: "info", message: describeLostObjects(lost), fields: { type: "log" } });
   if (!showsText(context)) return failed;
   const warn = context.printsDocument === true ? terminal.err : terminal.out;
   const isFlood = sorted.filter(({ severity }) => severity === "error").length > mostErrorsListed;
   const grouped = isFlood ? [...consolidated, "error" as const] : consolidated;
-  const shown = withoutRepeats(consolidate(filterDeprecations(sorted, deprecations), grouped));
+  const distinct = withoutRepeats(consolidate(filterDeprecations(sorted, deprecations), grouped));
+  const { diagnostics: shown, list } = gatherLostObjects(distinct, terminal.width);
   const compact = compactWarnings && !failed;
   if (compact && shown.length > 0) warn(compactText(shown, terminal.style, dialect));
   for (const diagnostic of compact ? [] : shown) {
@@ -49,6 +55,7 @@ export function report(context: ViewContext, diagnostics: readonly Diagnostic[],
     if (diagnostic.severity === "error") terminal.err(shownText);
     else warn(shownText);
   }
+  if (list !== "") terminal.err(list);
   return failed;
 }
 

@@ -3,8 +3,11 @@ import {
   consolidate,
   type Diagnostic,
   DiagnosticList,
+  describeLostObjects,
   type FunctionCallContext,
+  gatherLostObjects,
   hasErrors,
+  lostObjectsOf,
   messageOf,
   plain,
   renderDiagnostic,
@@ -144,11 +147,20 @@ export class Call {
     this.#printedDiagnostics = this.#diagnostics.length;
     for (const diagnostic of withoutRepeats(fresh))
       this.jsonLog?.line(maskedDiagnosticLine(diagnostic, sources, this.#masker));
+    const lost = lostObjectsOf(fresh);
+    if (lost.length > 0)
+      this.jsonLog?.line({ level: "info", message: this.#masked(describeLostObjects(lost)), fields: { type: "log" } });
     if (this.print === undefined) return;
-    for (const diagnostic of withoutRepeats(consolidate(fresh, ["warning"]))) {
+    const { diagnostics, list } = gatherLostObjects(withoutRepeats(consolidate(fresh, ["warning"])), 78);
+    for (const diagnostic of diagnostics) {
       const text = renderDiagnostic(diagnostic, { sources, style: plain, width: 78 });
       this.print(this.#masker ? text.replace(sourceLines, this.#masker.maskMessage) : text);
     }
+    if (list !== "") this.print(this.#masked(list));
+  }
+
+  #masked(text: string): string {
+    return this.#masker?.maskMessage(text) ?? text;
   }
 
   /** Record diagnostics, and end the call if there has been an error. */

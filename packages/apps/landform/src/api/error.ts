@@ -1,4 +1,4 @@
-import { type Diagnostic, plain, renderDiagnostic, type SourceLookup } from "@landform/diagnostics";
+import { type Diagnostic, gatherLostObjects, plain, renderDiagnostic, type SourceLookup } from "@landform/diagnostics";
 import type { ApplyStanding } from "@landform/engine";
 
 /** Diagnostics beyond this many are counted in the message. `diagnostics` has them all. */
@@ -52,10 +52,14 @@ export function errorDiagnostic(summary: string, detail: string): Diagnostic {
 }
 
 function formatErrors(diagnostics: readonly Diagnostic[], sources: SourceLookup = { source: () => undefined }): string {
-  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  const { diagnostics: errors, list } = gatherLostObjects(
+    diagnostics.filter(({ severity }) => severity === "error"),
+    0,
+  );
   const texts = errors
     .slice(0, mostInMessage)
     .map((diagnostic) => renderDiagnostic(diagnostic, { sources, style: plain, width: 0 }).trim());
   if (errors.length > mostInMessage) texts.push(`And ${errors.length - mostInMessage} more errors.`);
+  if (list !== "") texts.push(list.trim());
   return texts.join("\n\n").replace(/^Error: /, "");
 }

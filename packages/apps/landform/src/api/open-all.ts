@@ -1,7 +1,13 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  hasErrors,
+  type SourceLookup,
+  withRootOfLostObject,
+} from "@landform/diagnostics";
 import { nameOf } from "@landform/dialect";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import {
@@ -311,7 +317,9 @@ export class LandformRoots {
         report(root, diagnostics, sources) {
           if (sources && diagnostics.length > 0) lookups.add(sources);
           call.record(
-            diagnostics.map((each) => (root === undefined ? each : { ...each, detail: `In ${root}: ${each.detail}` })),
+            diagnostics.map((each) =>
+              root === undefined ? each : { ...withRootOfLostObject(each, root), detail: `In ${root}: ${each.detail}` },
+            ),
           );
         },
         onEvent: (root, event) => call.emit(Object.assign(fromEngineEvent(event), { root })),

@@ -11,7 +11,7 @@ import { type PendingRename, pendingRename } from "./pending-renames.js";
 import { type ReadState, readState } from "./read-state.js";
 
 type Roots = Pick<RootSet, "directory" | "past"> & { readonly roots: ReadonlyMap<string, Root | LoadedRoot> };
-type Access = Pick<RootsRun, "lock" | "lockTimeoutMs" | "signal" | "rootParallelism">;
+type Access = Pick<RootsRun, "lock" | "lockTimeoutMs" | "signal" | "rootParallelism" | "onWaitForLock">;
 
 /** Reads the states that `moved` blocks refer to, for existing roots and for those that are only in Git's history. */
 export class MoveStates {
@@ -34,7 +34,11 @@ export class MoveStates {
   }
 
   readExistingRootState(name: string, lock: boolean): Promise<WithDiagnostics<ReadState | undefined>> {
-    return readState(this.#root(name), { ...this.#access, lock });
+    return readState(this.#root(name), {
+      ...this.#access,
+      lock,
+      onLockWait: (holder) => this.#access.onWaitForLock?.(name, holder),
+    });
   }
 
   async readRemovedRootState(name: string, mayFetch: boolean): Promise<RemovedSource> {

@@ -2,6 +2,7 @@ import type { StateLocation } from "@landform/backends";
 import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
   type Project,
+  type StateOptions,
   StateSession,
   type StateVersion,
   stateOptionsFor,
@@ -14,7 +15,7 @@ import type { LoadedRoot } from "../loaded-root.js";
 import type { Root, RootsRun } from "../root.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
 
-export type StateAccess = Pick<RootsRun, "lock" | "lockTimeoutMs" | "signal">;
+export type StateAccess = Pick<RootsRun, "lock" | "lockTimeoutMs" | "signal"> & Pick<StateOptions, "onLockWait">;
 
 export interface ReadState {
   readonly project: Project;

@@ -64,7 +64,11 @@ function statesInvolvedInMove({ name, shown, transfer }: Mover): readonly Partic
 async function lockAndCheckStates(roots: readonly Participant[], sessions: Map<string, StateSession>, run: RootsRun) {
   for (const { name, project, version } of roots) {
     invariant(project !== undefined, "a root with a transfer can open its state");
-    const options = stateOptionsFor("OperationTypeApply", { ...run, onNotice: (each) => run.report(name, [each]) });
+    const options = stateOptionsFor("OperationTypeApply", {
+      ...run,
+      onLockWait: (holder) => run.onWaitForLock?.(name, holder),
+      onNotice: (each) => run.report(name, [each]),
+    });
     const { value: session, diagnostics } = await StateSession.open(project, options);
     if (session !== undefined) sessions.set(name, session);
     if (!reportAndCheckNoErrors(name, diagnostics, run) || session === undefined) return false;

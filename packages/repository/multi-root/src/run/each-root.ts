@@ -71,6 +71,7 @@ function initSelectedRoots(
       ...(changedBackend && { changedBackend }),
       backendConfig,
       lockTimeoutMs: run.lockTimeoutMs,
+      onLockWait: (holder) => run.onWaitForLock?.(root.name, holder),
       signal: run.signal,
     });
     // Choose the dialect again if a newly downloaded module requires another version.

@@ -1,11 +1,15 @@
-import type { Diagnostic } from "@landform/diagnostics";
 import type { RunHooks, RunSettings } from "@landform/project";
 import type { RootsRun } from "../root.js";
 
 /** The settings of one root's run. */
 export function rootSettings(name: string, run: RootsRun): RunSettings {
   const { options, parallelism, lock, lockTimeoutMs, signal, abandon, secrets } = run;
-  const state = { lock, lockTimeoutMs, onNotice: (warning: Diagnostic) => run.report(name, [warning]) };
+  const state: RunSettings["state"] = {
+    lock,
+    lockTimeoutMs,
+    onLockWait: (holder) => run.onWaitForLock?.(name, holder),
+    onNotice: (warning) => run.report(name, [warning]),
+  };
   return { options: { parallelism, ...options }, state, signal, abandon, secrets };
 }
 

@@ -7,7 +7,7 @@ import {
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, withLostObject } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Action } from "@landform/plan";
 import type { ApplyResourceResponse } from "@landform/provider-protocol";
@@ -92,11 +92,8 @@ function isResultLost(
 
 /** A refresh settles an update or delete whose result is lost, but cannot find an object that never reached the state. */
 function withAdvice(diagnostics: readonly Diagnostic[], { name }: ResourceInstance): readonly Diagnostic[] {
-  const note = `A new object for ${name} may have been created, but is not in the state. Look for it before you apply again, and import it or delete it by hand.`;
   const last = diagnostics.findLast(({ severity }) => severity === "error");
-  return diagnostics.map((diagnostic) =>
-    diagnostic === last ? { ...diagnostic, note, extra: { kind: "lostObject" } } : diagnostic,
-  );
+  return diagnostics.map((diagnostic) => (diagnostic === last ? withLostObject(diagnostic, name) : diagnostic));
 }
 
 /** Validate the provider's new object, and return the part of it that can be stored. */

@@ -7,6 +7,7 @@ import {
   type SharedDownloads,
   writeModuleManifest,
 } from "@landform/installer";
+import type { LockOptions } from "@landform/state";
 import { stateStoreProvider } from "../backend/backend-block.js";
 import { operationCanceled } from "../cancellation.js";
 import { initBackend } from "../migration/init-backend.js";
@@ -38,6 +39,7 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
   readonly warnsOfNewWorkspace?: boolean;
   /** How long to wait for state locks during a migration. */
   readonly lockTimeoutMs?: number;
+  readonly onLockWait?: LockOptions["onWait"];
   /** Fail instead of changing the dependency lock file or the module lock file. */
   readonly readOnlyLockFile?: boolean;
   /** Look for provider packages in these directories and nowhere else. */
@@ -126,14 +128,14 @@ const prepareEncryption: Step = async ({ encryption }) => {
   return value === undefined ? diagnostics : value.prepare();
 };
 
-const setUpBackend: Step = async (project, { backendConfig = [], changedBackend, lockTimeoutMs = 0 }) => {
+const setUpBackend: Step = async (project, { backendConfig = [], changedBackend, lockTimeoutMs = 0, onLockWait }) => {
   if (ownBackend(project) !== undefined) return [];
   const answer: MigrationAnswer = changedBackend === "copyStates" ? "yes" : { undecided: "nobody can be asked" };
   const { diagnostics } = await initBackend(project, {
     configOptions: backendConfig,
     reconfigure: changedBackend === "forget",
     migrate: changedBackend === "copyStates",
-    lock: { timeoutMs: lockTimeoutMs },
+    lock: { timeoutMs: lockTimeoutMs, onWait: onLockWait },
     ask: () => Promise.resolve(answer),
     onChange: ({ kind }) => project.log.debug?.(`backend: ${kind}`),
   });

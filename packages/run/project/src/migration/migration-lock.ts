@@ -1,7 +1,7 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
-import type { StateEncryption, StateManager, StateStore } from "@landform/state";
+import type { LockOptions, StateEncryption, StateManager, StateStore } from "@landform/state";
 import type { JournalTarget } from "../state/find-journal.js";
 import { HeldLock } from "../state/held-lock.js";
 import { listBatches } from "../state/journal-batches.js";
@@ -13,7 +13,7 @@ export interface MigrationAccess {
   readonly encryption?: StateEncryption | undefined;
   readonly journalEncryption?: JournalEncryption | undefined;
   /** None: do not lock. */
-  readonly lock?: { readonly timeoutMs: number };
+  readonly lock?: Pick<LockOptions, "timeoutMs" | "onWait">;
   readonly leaseMs: number;
   /** With `recovery = false`, only the source is searched for a journal, which could not be found afterwards. */
   readonly declinesRecovery?: boolean;

@@ -34,6 +34,7 @@ export interface StateAccess {
   readonly isDryRun?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onSlowLock?: StateOptions["onSlowLock"];
+  readonly onLockWait?: StateOptions["onLockWait"];
   readonly onNotice?: StateOptions["onNotice"];
 }
 
@@ -65,7 +66,7 @@ const journalOperations: ReadonlySet<StateOperation> = new Set(["state-recover",
 
 /** The rules for the lock, the backup and the journal of each operation. */
 export function stateOptionsFor(operation: StateOperation, access: StateAccess): StateOptions {
-  const { lock, statePath, stateOutPath, signal, onSlowLock, onNotice } = access;
+  const { lock, statePath, stateOutPath, signal, onSlowLock, onLockWait, onNotice } = access;
   const editsFile = fileOperations.has(operation);
   const backupPath = editsFile && access.backupPath === "-" ? undefined : access.backupPath;
   const surgery = surgeries[operation];
@@ -88,6 +89,7 @@ export function stateOptionsFor(operation: StateOperation, access: StateAccess):
     ...(access.isDryRun === true && { isDryRun: true }),
     ...(signal && { signal }),
     ...(onSlowLock && { onSlowLock }),
+    ...(onLockWait && { onLockWait }),
     ...(onNotice && { onNotice }),
   };
 }

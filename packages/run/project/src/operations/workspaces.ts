@@ -14,7 +14,8 @@ export interface WorkspaceDeletion {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface DeleteWorkspaceOptions extends Pick<StateAccess, "lock" | "lockTimeoutMs" | "signal" | "onNotice"> {
+export interface DeleteWorkspaceOptions
+  extends Pick<StateAccess, "lock" | "lockTimeoutMs" | "signal" | "onLockWait" | "onNotice"> {
   readonly backend: Backend;
   /** The backend's workspaces. */
   readonly names: readonly string[];

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { LockStep, StateUse } from "@landform/state";
+import type { LockInfo, LockStep, StateUse } from "@landform/state";
 import type { CopyOptions } from "./session-copies.js";
 
 export interface StateOptions extends CopyOptions {
@@ -23,6 +23,8 @@ export interface StateOptions extends CopyOptions {
   readonly signal?: AbortSignal;
   /** Called when locking or unlocking is slow enough to tell the user. */
   readonly onSlowLock?: (step: LockStep) => void;
+  /** Called once for each run whose lock this one waits for. */
+  readonly onLockWait?: (holder: LockInfo) => void;
   /**
    * Called with warnings that must not wait for the end of a step, such as a backend that does not answer. Without it,
    * they are among the diagnostics of `open`, `save` or `close`.

@@ -261,7 +261,7 @@ export class StateSession {
 
   async #acquireLock(): Promise<readonly Diagnostic[]> {
     const { project, options, settings, encryption } = this.#parts;
-    const { lock, signal, onSlowLock } = options;
+    const { lock, signal, onSlowLock, onLockWait } = options;
     if (lock === undefined) return [];
     project.log.trace?.(`backend/local: requesting state lock for workspace ${JSON.stringify(project.workspace)}`);
     const { value, diagnostics } = await HeldLock.acquire(this.#store, {
@@ -272,6 +272,7 @@ export class StateSession {
       notify: this.#notify,
       ...(signal && { signal }),
       ...(onSlowLock && { onSlow: onSlowLock }),
+      onWait: onLockWait,
     });
     this.#lock = value;
     return diagnostics;

@@ -115,7 +115,7 @@ describe("LocalStateStore", () => {
         Info:      
 
 
-      If another run is using this state, wait for it, or retry with -lock-timeout=5m. If that run has ended and left its lock behind, release it with "force-unlock" and the lock's ID.",
+      Another run is using this state. Wait for it, or retry with -lock-timeout=5m. The lock of a local state ends with its process, so look for a command that is still running or suspended.",
       ]
     `);
     await store.unlock(info.id);

@@ -24,6 +24,7 @@ export interface LocalStatePaths {
 export class LocalStateStore implements StateStore, StateLocking {
   readonly writesUnchanged = true;
   readonly locking: StateLocking = this;
+  readonly endsWithProcess = true;
   readonly writeBackup?: (snapshot: Uint8Array) => Promise<readonly Diagnostic[]>;
   readonly #paths: LocalStatePaths;
   readonly #log: Log;
