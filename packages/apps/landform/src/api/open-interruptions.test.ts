@@ -3,7 +3,7 @@ import { createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { listen } from "../../../../../tests/kit/servers/loopback.mjs";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
-import { memoryBackend, open } from "../index.js";
+import { memoryBackend, open, openAll } from "../index.js";
 
 useOwnFolders();
 
@@ -71,4 +71,21 @@ it("says where an aborted apply stands", async () => {
     skipped: ["terraform_data.a"],
   });
   expect(output).toMatch(/Error: .*not created again: terraform_data\.a\.\n.*0 done, 0 failed, 1 skipped\.\n$/s);
+});
+
+it("an abort lists once the objects that may exist, with their roots", async () => {
+  for (const root of ["a", "b"]) {
+    mkdirSync(`roots/${root}`, { recursive: true });
+    const sleep = 'resource "time_sleep" "s" { create_duration = "60s" }';
+    writeFileSync(`roots/${root}/main.tf`, `terraform {\n backend "local" {}\n}\n${sleep}`);
+  }
+  const controller = new AbortController();
+  let started = 0;
+  const onEvent = ({ kind }) => {
+    if (kind === "applyStart" && ++started === 2) setTimeout(() => controller.abort(), 500);
+  };
+  const roots = await openAll({ directory: "roots", env, onEvent });
+  const { message } = await roots.apply({ signal: controller.signal }).catch((error) => error);
+  expect(message.match(/may have been created/g)).toHaveLength(1);
+  expect(message).toContain("\n  - [a] time_sleep.s\n  - [b] time_sleep.s\n");
 });
