@@ -2,6 +2,7 @@ import type { AbsProviderConfig, AbsResourceInstance } from "@landform/addrs";
 import type { Path, Type, Value } from "@landform/cty";
 import type { CheckResult, State } from "@landform/state";
 import type { ActionInvocation } from "./action-invocation.js";
+import type { Components } from "./components.js";
 import type { LifecycleRule } from "./lifecycle-rule.js";
 import type { Rollout } from "./rollout.js";
 import type { VariableSource } from "./variable-source.js";
@@ -21,6 +22,8 @@ export interface Plan {
   readonly ephemeralVariables: readonly string[];
   /** Where those values were set. Only explanations use it, and plans of other tools lack it. */
   readonly variableSources?: ReadonlyMap<string, VariableSource>;
+  /** Only views use it. Absent if the configuration has none, and in plans of other tools. */
+  readonly components?: Components;
   readonly changes: readonly ResourceInstanceChange[];
   /** Left to a later plan. */
   readonly deferred: readonly DeferredChange[];

@@ -1,4 +1,5 @@
 export { checkCounts } from "./run/checks.js";
+export { componentMembers } from "./run/component-members.js";
 export { Computations } from "./run/computations.js";
 export type { FindKnown } from "./run/declaration-collector.js";
 export { toJavaScript } from "./run/engine-values.js";

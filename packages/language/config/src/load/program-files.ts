@@ -34,6 +34,11 @@ export interface ProgramRuntime {
   readonly usesKnown: boolean;
   /** The variables that it asked `known` for, also one that had no value. */
   readonly knownVariables: ReadonlySet<string>;
+  /**
+   * The addresses of each component's resources, data sources and modules, with those of the components inside it. The key
+   * is the prefix of their names: `api`, or `api_db` for `db` inside of `api`. A component without any is left out.
+   */
+  readonly components: ReadonlyMap<string, readonly string[]>;
   /** Each `moved` for a component, with the old addresses of its resources and modules. */
   readonly movedComponents: readonly { readonly sources: readonly string[]; readonly range: SourceRange }[];
   /** Each `from` that a component has written as text, and the address that it would be with the component's key. */

@@ -15,3 +15,11 @@ it("leaves out places that it cannot read", () => {
   const { providerPlaces } = readNotes(new Map([["landform.json", content]]));
   expect([...providerPlaces.values()]).toEqual([new Map(), new Map()]);
 });
+
+it("keeps the members of components, and drops a damaged list", () => {
+  const components = new Map([["component.api", ["a.api_b", "module.api_c"]]]);
+  const entries = new Map(notesEntries({ components }).map(({ name, content }) => [name, content]));
+  expect(readNotes(entries)).toEqual({ components });
+  const damaged = Buffer.from('{"version":1,"components":{"component.api":3}}');
+  expect(readNotes(new Map([["landform.json", damaged]]))).toEqual({ components: new Map() });
+});

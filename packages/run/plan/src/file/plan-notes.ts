@@ -12,6 +12,7 @@ export type PlanNotes = Pick<
   | "variableSources"
   | "confirmedChecks"
   | "providerPlaces"
+  | "components"
 >;
 
 const name = "landform.json";
@@ -26,6 +27,7 @@ export function notesEntries({
   variableSources,
   confirmedChecks,
   providerPlaces,
+  components,
 }: PlanNotes): readonly ArchiveEntry[] {
   const notes = {
     exact,
@@ -37,6 +39,7 @@ export function notesEntries({
     provider_places:
       providerPlaces &&
       Object.fromEntries(Array.from(providerPlaces, ([provider, place]) => [provider, Object.fromEntries(place)])),
+    components: components && Object.fromEntries(components),
   };
   if (Object.values(notes).every((note) => note === undefined)) return [];
   return [{ name, content: Buffer.from(JSON.stringify({ version, ...notes })) }];
@@ -61,7 +64,16 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
     ...("confirmed_checks" in notes &&
       Array.isArray(notes.confirmed_checks) && { confirmedChecks: notes.confirmed_checks.map(String) }),
     ...("provider_places" in notes && { providerPlaces: readPlaces(notes.provider_places) }),
+    ...("components" in notes && { components: readComponents(notes.components) }),
   };
+}
+
+function readComponents(stored: unknown): Required<Plan>["components"] {
+  return new Map(
+    entriesOf(stored).flatMap(([component, members]) =>
+      Array.isArray(members) ? [[component, members.map(String)]] : [],
+    ),
+  );
 }
 
 function readPlaces(stored: unknown): Required<Plan>["providerPlaces"] {

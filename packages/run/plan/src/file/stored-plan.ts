@@ -2,6 +2,7 @@ import type { AbsProviderConfig, AbsResourceInstance } from "@landform/addrs";
 import type { Path, PathMarks, Value } from "@landform/cty";
 import type { CheckResult } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";
+import type { Components } from "../components.js";
 import type { LifecycleRule } from "../lifecycle-rule.js";
 import type {
   Action,
@@ -28,6 +29,7 @@ export interface StoredPlan {
   readonly variables: ReadonlyMap<string, Value>;
   readonly ephemeralVariables: readonly string[];
   readonly variableSources?: ReadonlyMap<string, VariableSource>;
+  readonly components?: Components;
   readonly changes: readonly StoredResourceChange[];
   readonly deferred: readonly StoredDeferredChange[];
   readonly drift: readonly StoredResourceChange[];

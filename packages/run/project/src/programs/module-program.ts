@@ -4,6 +4,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import {
   Computations,
   checkCounts,
+  componentMembers,
   formatDocument,
   formatRecord,
   guardDocument,
@@ -19,6 +20,7 @@ import { digestOf, type Sources, userFiles } from "./run-files.js";
 /** The program of one module: what it declared, and the functions that it left for the engine to call. */
 export class ModuleProgram implements ProgramRuntime {
   readonly functions: ProgramRuntime["functions"];
+  readonly components: ProgramRuntime["components"];
   readonly request: ProgramRequest;
   /** Those that it was loaded with, which for a saved plan have the plan's variables. */
   readonly options: ProjectOptions;
@@ -39,6 +41,7 @@ export class ModuleProgram implements ProgramRuntime {
     this.request = request;
     this.options = options;
     this.#stored = stored;
+    this.components = componentMembers(stored.declarations);
     this.#computations = new Computations(Object.entries(stored.computed?.results ?? {}));
     this.functions = this.#computations.functions;
   }

@@ -11,7 +11,7 @@ export interface ComponentOptions {
 }
 
 /** The scope of a component inside the current one. Throws if `options` are no `ComponentOptions`. */
-export function openComponent(options: unknown): ComponentScope {
+export function openComponent(prefix: string, options: unknown): ComponentScope {
   const { collector, component: outer } = currentScope();
   const { providers = {}, depends_on: dependsOn = [], ...others } = Object.fromEntries(entriesOf(options));
   const [unknown] = Object.keys(others);
@@ -21,6 +21,7 @@ export function openComponent(options: unknown): ComponentScope {
   const own = entriesOf(providers).map(([name, value]) => [name, encodeAddress(value)]);
   return {
     outer,
+    keys: [...(outer?.keys ?? []), prefix.slice(0, -1)],
     providers: { ...outer?.providers, ...Object.fromEntries(own) },
     dependsOn: [...(outer?.dependsOn ?? []), ...dependencies(dependsOn)],
     lines: collector.callingLines(),

@@ -20,7 +20,7 @@ export function component(key: unknown, ...rest: readonly unknown[]): unknown {
   }
   const { collector, handOver } = currentScope();
   const prefix = prefixOfComponent(key);
-  const opened = openComponent(options);
+  const opened = openComponent(prefix, options);
   collector.components.calls.push({ prefix, members: opened.members });
   const result = shared.scopes.run({ collector, handOver, component: opened, prefix }, () =>
     collector.call(Object(build), []),

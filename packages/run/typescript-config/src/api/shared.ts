@@ -140,6 +140,8 @@ export interface CallingLine {
 /** One call of `component`, with what it inherits from those around it. */
 export interface ComponentScope {
   readonly outer: ComponentScope | undefined;
+  /** The keys of the components around it, and then its own. Each is a prefix of names, without the last `_`. */
+  readonly keys: readonly string[];
   /** The addresses of provider configurations, by the providers' local names. */
   readonly providers: Readonly<Record<string, string>>;
   readonly dependsOn: readonly string[];

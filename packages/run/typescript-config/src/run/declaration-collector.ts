@@ -96,7 +96,8 @@ export class DeclarationCollector implements Collector {
     }
     const checksBefore = this.#checks.complete.size;
     const lines = this.callingLines();
-    const callers = passingLines(lines, shared.scopes.getStore()?.component).map((line) => this.#placeOf(line));
+    const component = shared.scopes.getStore()?.component;
+    const callers = passingLines(lines, component).map((line) => this.#placeOf(line));
     const bundles = this.#bundlesIn(body);
     const declaration = {
       path: blockPath,
@@ -106,6 +107,7 @@ export class DeclarationCollector implements Collector {
       ...(this.#fixedPlace ?? this.#placeOf(lines[0])),
       ...(bundles.length > 0 && { bundles }),
       ...(callers.length > 0 && { callers }),
+      ...(component && { components: component.keys }),
       ...(this.#knownVariables.length > 0 && { knownVariables: this.#knownVariables }),
     };
     if (!isRepeatable) this.#checkUnique(declaration);

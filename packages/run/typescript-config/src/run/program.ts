@@ -23,6 +23,8 @@ export interface Declaration extends ProgramLine {
   readonly checksBefore?: number;
   /** The calls of the components and functions that it is declared in, innermost first. */
   readonly callers?: readonly ProgramLine[];
+  /** The keys of the components that it is declared in, outermost first. Earlier releases did not store this. */
+  readonly components?: readonly string[];
   /** The variables that the program had read with `known` before. */
   readonly knownVariables?: readonly string[];
   /** The bundles of which `body` has a digest. */

@@ -7,6 +7,7 @@ import {
   type Plan,
   type ResourceInstanceChange,
 } from "@landform/plan";
+import { declaredComponents } from "../../declared-components.js";
 import { variableSources } from "../../evaluate/variable-sources.js";
 import type { OperationContext, PlanRequest } from "../../operation.js";
 import type { Schemas } from "../../providers/schemas.js";
@@ -42,6 +43,7 @@ export function assemblePlan(parts: PlanParts): Plan {
   };
   const { changes, drift, outputChanges } = concealUnevaluated(planned, context, schemas, request.priorState);
   const confirmedChecks = results.programChecksThatAre("confirmed").toSorted();
+  const components = declaredComponents(config);
   let relevant: Plan["relevantAttributes"] | undefined;
   results.refreshed.setCheckResults(undefined);
   return {
@@ -53,6 +55,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     variables,
     ephemeralVariables,
     ...(sources.size > 0 && { variableSources: sources }),
+    ...(components.size > 0 && { components }),
     changes,
     deferred: [...results.deferred].sort((a, b) => compareStrings(a.address, b.address)),
     drift,
