@@ -14,7 +14,7 @@ const wideKeys = 'for_each = toset(["東京リージョンの長い名前のデ�
 
 /**
  * `acts` runs beside the command, `ends` matches the terminal afterwards, and `closings` counts the closing lines.
- * A case that `needsPerson` cannot run in a pipe.
+ * A case that `needsPerson` cannot run in a pipe, and one that `isNew` uses a feature that 0.9.0 lacks.
  */
 export const cases = {
   modules: {
@@ -139,6 +139,7 @@ ${slow("k", 10, "for_each = toset([data.terraform_remote_state.a.outputs.key])")
       "main.tf": `variable "image" { default = 1 }\n${slow("node", 1, "count = 2\n  triggers = { image = var.image }")}`,
       "landform.hcl": 'lifecycle "time_sleep.node" { rollout = 1 }\n',
     },
+    isNew: true,
     before: [["apply", "-auto-approve", "-var=image=0"]],
     acts: ({ sees }) => sees(/done, wave 2 of 2/),
     closings: 2,

@@ -37,7 +37,7 @@ async function report(title, check) {
 for (const [name, scenario] of Object.entries(cases).filter(([name]) => new RegExp(values.only).test(name))) {
   for (const columns of [40, 80, 200])
     await report(`${name}, ${columns} columns`, () => checkCase(values.new, scenario, { columns, rows: 10 }));
-  if (values.old !== undefined && !scenario.needsPerson)
+  if (values.old !== undefined && !scenario.needsPerson && !scenario.isNew)
     await report(`${name}, piped`, async () =>
       assert.deepEqual(await pipedLines(values.new, scenario), await pipedLines(values.old, scenario)),
     );

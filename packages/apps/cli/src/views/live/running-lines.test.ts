@@ -19,7 +19,7 @@ describe("runningLines", () => {
     ],
     [
       "keeps roots apart",
-      [["x.a in one", "module.m.x.a in two"], 9, 80],
+      [["module.m.x.a in two", "x.a in one"], 9, 80],
       ["  [one]", "     5s  Creating x.a", "  [two] module.m", "     5s  Creating x.a"],
     ],
     [

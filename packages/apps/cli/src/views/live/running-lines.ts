@@ -29,11 +29,13 @@ export function runningLines(
   });
   for (let count = rows.length; count > 0; count--) {
     const groups = groupBy(rows.slice(0, count), ({ heading }) => heading);
-    // Objects without a heading come first, or they would seem to belong to the group above them.
-    const lines = [...new Set(["", ...groups.keys()])].flatMap((heading) => [
-      ...(heading === "" ? [] : [`  ${shortened(heading, room.columns - 2)}`]),
-      ...(groups.get(heading) ?? []).map(({ text }) => text),
-    ]);
+    // Sorting keeps a root's groups together, and puts the objects without a heading first.
+    const lines = [...groups.keys()]
+      .sort()
+      .flatMap((heading) => [
+        ...(heading === "" ? [] : [`  ${shortened(heading, room.columns - 2)}`]),
+        ...(groups.get(heading) ?? []).map(({ text }) => text),
+      ]);
     if (count < calls.length) lines.push(`  and ${formatCount(calls.length - count)} more`);
     if (lines.length <= room.rows) return lines;
   }
