@@ -110,7 +110,7 @@ interface ResultOptions {
   /** How to continue if work remains. */
   readonly advice: string;
   /** Adds the times. */
-  readonly live: ApplyView | undefined;
+  readonly live?: ApplyView | undefined;
 }
 
 /** Print what happened to the roots, with the failures last, and what remains. */

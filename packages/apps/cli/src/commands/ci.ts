@@ -58,7 +58,7 @@ export const ciApply = ciCommand({
       approvals: approve,
       roots: root,
       onProgress: (progress) => showRootsProgress(view, progress),
-      showResult: (result) => showRootsResult(view, result, false, "See the errors for how"),
+      showResult: (result) => showRootsResult(view, result, { isDestroy: false, advice: "See the errors for how" }),
     });
     return isApplied ? 0 : 1;
   },
