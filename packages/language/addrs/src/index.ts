@@ -28,6 +28,7 @@ export {
   selectsKeys,
 } from "./address-pattern.js";
 export type { AddressSource } from "./address-steps.js";
+export { type DocumentedType, modulePage, providerPage } from "./documentation-pages.js";
 export { type HostnameError, normaliseHostname } from "./hostname.js";
 export {
   compareInstanceKeys,

@@ -1,4 +1,4 @@
-import { cleanPath, parseModuleSource } from "@landform/addrs";
+import { cleanPath, modulePage, parseModuleSource } from "@landform/addrs";
 import { type AnalyzedModule, argumentOf, blocksOf, constantText, contentOf, keyName } from "@landform/analysis";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
@@ -6,7 +6,7 @@ import type { DocumentLink } from "vscode-languageserver";
 import { type Document, uriOf } from "../workspace/document.js";
 import { fileAt } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
-import { modulePage, providerPage } from "./documentation-pages.js";
+import { lockedPage } from "./locked-page.js";
 import { moduleOf, providerNamed } from "./site.js";
 
 /** Links module sources and providers. The page of a resource type is in its hover, where it underlines nothing. */
@@ -18,7 +18,7 @@ export async function linksIn(document: Document, workspace: Workspace): Promise
   const add = (range: SourceRange | undefined, target: string | undefined): void => {
     if (range && target) found.push({ range: document.rangeOf(range), target });
   };
-  const pageOf = (name: string) => providerPage({ workspace, module }, providerNamed(module, name));
+  const pageOf = (name: string) => lockedPage({ workspace, module }, providerNamed(module, name));
   const bodies = [body, ...blocksOf(body, "run").map((run) => run.body)];
   for (const call of bodies.flatMap((each) => blocksOf(each, "module")))
     add(argumentOf(call.body, "source")?.range, await moduleTarget(call, module, workspace));

@@ -28,7 +28,7 @@ export async function writeTypes(
   for (const project of projects) {
     const { value, diagnostics } = await typedProviders(project);
     if (diagnostics.length > 0) return { value: [], diagnostics };
-    for (const each of value) providers.set(keyOf(each, project), each);
+    for (const each of value) providers.set(keyOf(each), each);
   }
   const unavailable = installationProblems();
   if (unavailable.length > 0) return { value: [], diagnostics: unavailable };
@@ -67,14 +67,14 @@ async function typedProviders(project: Project): Promise<WithDiagnostics<readonl
   if (catalog.problems.length > 0) return { value: [], diagnostics: catalog.problems };
   const providers = addresses.flatMap((provider) => {
     const schemas = catalog.get(provider);
-    return schemas === undefined ? [] : [{ provider, schemas }];
+    const version = project.lockFile.get(formatProvider(provider))?.version;
+    return schemas === undefined ? [] : [{ provider, version, schemas }];
   });
   return { value: providers, diagnostics: [] };
 }
 
-function keyOf({ provider }: TypedProvider, { lockFile }: Project): string {
-  const address = formatProvider(provider);
-  return JSON.stringify([address, lockFile.get(address)?.version]);
+function keyOf({ provider, version }: TypedProvider): string {
+  return JSON.stringify([formatProvider(provider), version]);
 }
 
 function compilerSettings(projectDirectory: string, directory: string): object {

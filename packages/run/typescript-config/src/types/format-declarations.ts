@@ -1,4 +1,4 @@
-import { formatProvider, type Provider } from "@landform/addrs";
+import { formatProvider, type Provider, providerPage } from "@landform/addrs";
 import type { Module, ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import { formatMembers, formatType, type Member } from "./format-type.js";
@@ -6,6 +6,8 @@ import { SchemaInterfaces } from "./schema-interfaces.js";
 
 export interface TypedProvider {
   readonly provider: Provider;
+  /** As in the lock file. */
+  readonly version: string | undefined;
   readonly schemas: ProviderSchemas;
 }
 
@@ -19,16 +21,21 @@ type Optional<T> = Argument<T> | null | undefined;
 type AsBlocks<T> = DynamicBlocks<{ [Name in keyof T]?: Optional<T[Name]> }>;`;
 
 const registries = [
-  { name: "LandformResources", schemas: "resourceTypes", declared: "managedResources" },
-  { name: "LandformDataSources", schemas: "dataSources", declared: "dataResources" },
-  { name: "LandformEphemeralResources", schemas: "ephemeralResourceTypes", declared: "ephemeralResources" },
+  { name: "LandformResources", mode: "managed", schemas: "resourceTypes", declared: "managedResources" },
+  { name: "LandformDataSources", mode: "data", schemas: "dataSources", declared: "dataResources" },
+  {
+    name: "LandformEphemeralResources",
+    mode: "ephemeral",
+    schemas: "ephemeralResourceTypes",
+    declared: "ephemeralResources",
+  },
 ] as const;
 
 /** A `.d.ts` file that types `landform/config` for the programs of `nodes`. */
 export function formatDeclarations(providers: readonly TypedProvider[], nodes: readonly ModuleNode[]): string {
   const interfaces = new SchemaInterfaces();
   const members = new Map<string, readonly Member[]>([
-    ...registries.map(({ name, schemas }) => [name, typeMembers(providers, schemas, interfaces)] as const),
+    ...registries.map((registry) => [registry.name, typeMembers(providers, registry, interfaces)] as const),
     ["LandformProviders", providerMembers(providers, nodes, interfaces)],
     ["LandformModules", nodes.flatMap((node) => moduleMembers(node, interfaces))],
     ["LandformReferences", nodes.flatMap((node) => referenceMembers(node, providers, interfaces))],
@@ -40,16 +47,22 @@ export function formatDeclarations(providers: readonly TypedProvider[], nodes: r
 
 function typeMembers(
   providers: readonly TypedProvider[],
-  kind: (typeof registries)[number]["schemas"],
+  { schemas: kind, mode }: (typeof registries)[number],
   interfaces: SchemaInterfaces,
 ): readonly Member[] {
+  // Two versions of a provider share the first one's link, or their equal types would count as different.
+  const pageOf = (type: string): string | undefined => {
+    const first = providers.find(({ schemas }) => schemas[kind].has(type));
+    return first && providerPage(first.provider, first.version, { mode, type });
+  };
   return providers.flatMap(({ schemas }) =>
     [...schemas[kind].keys()].flatMap((name) => {
       const block = schemas[kind].get(name)?.block;
       if (block === undefined) return [];
       const owner = kind === "dataSources" ? `data_${name}` : name;
-      const type = entry(interfaces.argumentsOf(block, owner), interfaces.attributesOf(block, owner));
-      return [{ name, type }];
+      const page = pageOf(name);
+      const type = entry(interfaces.argumentsOf(block, owner, "", page), interfaces.attributesOf(block, owner));
+      return [{ name, type, page }];
     }),
   );
 }

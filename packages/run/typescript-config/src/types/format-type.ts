@@ -6,6 +6,8 @@ export interface Member {
   readonly type: string;
   readonly isOptional?: boolean;
   readonly description?: string | undefined;
+  /** The address of its documentation. */
+  readonly page?: string | undefined;
   readonly isDeprecated?: boolean | undefined;
 }
 
@@ -53,7 +55,7 @@ function formatMember({ name, type, isOptional = false }: Member): string {
   return `${key}${isOptional ? "?" : ""}: ${type};`;
 }
 
-function docComment({ description = "", isDeprecated = false }: Member): string {
-  const text = `${description}${isDeprecated ? " @deprecated" : ""}`.replace(/\s+/g, " ").trim();
+function docComment({ description = "", page = "", isDeprecated = false }: Member): string {
+  const text = `${description} ${page}${isDeprecated ? " @deprecated" : ""}`.replace(/\s+/g, " ").trim();
   return text === "" ? "" : `  /** ${text.replaceAll("*/", "*\\/")} */\n`;
 }

@@ -13,8 +13,11 @@ export class SchemaInterfaces {
     return Array.from(this.#namesByBody, ([body, name]) => `type ${name} = ${body};`);
   }
 
-  /** What a program may write in a block. `owner` and `part` name the interface. */
-  argumentsOf(block: BlockSchema, owner: string, part = ""): string {
+  /**
+   * What a program may write in a block. `owner` and `part` name the interface. Each argument links to `page`, because
+   * editors show no help for a type's name in quotes.
+   */
+  argumentsOf(block: BlockSchema, owner: string, part = "", page?: string): string {
     const members = this.#settable(block.attributes, owner).map((member) => {
       const { type } = block.attributes.get(member.name) ?? {};
       const isList = type?.kind === "list" || type?.kind === "set";
@@ -28,7 +31,10 @@ export class SchemaInterfaces {
       const isOptional = minItems === 0;
       return { ...documented(name, nested), type: isOptional ? `${type} | undefined` : type, isOptional };
     });
-    return this.name(`${owner}_${part}_arguments`, [...members, ...blocks]);
+    return this.name(
+      `${owner}_${part}_arguments`,
+      [...members, ...blocks].map((member) => ({ ...member, page })),
+    );
   }
 
   /** What a reference to the block's object has. */

@@ -6,7 +6,7 @@ import { schemasByMode } from "@landform/engine";
 import { touches } from "@landform/hcl";
 import type { SchemaMap } from "@landform/provider-protocol";
 import type { Schema } from "@landform/schema";
-import { providerPage } from "../documentation-pages.js";
+import { lockedPage } from "../locked-page.js";
 import { documentationOf, type Member, membersOfSchema, type TypedContent } from "../member.js";
 import { type FileInModule, providerNamed, type Site } from "../site.js";
 
@@ -33,7 +33,7 @@ export async function typeFacts(
     name === "id" && mode === "managed" && block.attributes.get(name)?.computed === true;
   const nested = (): readonly Member[] =>
     membersOfSchema(block).map((each) => (isOwnId(each) ? { ...each, readOnly: true } : each));
-  return { ...documentationOf(block), url: await providerPage(site, provider, { mode, type }), nested };
+  return { ...documentationOf(block), url: await lockedPage(site, provider, { mode, type }), nested };
 }
 
 /** The types of the module's providers, and of the one that the typed prefix implies. No schema is decoded. */
@@ -59,7 +59,7 @@ export function providerNames(site: Site): readonly Member[] {
   return localProviderNames(site).map((name) => {
     const provider = providerNamed(site.module, name);
     const detail = formatProviderForDisplay(provider, provider.hostname);
-    return { name, kind: "label", detail, resolve: async () => ({ url: await providerPage(site, provider) }) };
+    return { name, kind: "label", detail, resolve: async () => ({ url: await lockedPage(site, provider) }) };
   });
 }
 

@@ -1,29 +1,28 @@
-import type { Provider, RegistryModuleSource } from "@landform/addrs";
 import { dialects } from "@landform/dialect";
-import type { TypedContent } from "./member.js";
-import type { FileInModule } from "./site.js";
+import type { RegistryModuleSource } from "./module-source.js";
+import type { Provider } from "./provider.js";
 
 // The pages of the two public registries. Other registries have no known addresses for their pages.
 
+export interface DocumentedType {
+  readonly mode: "managed" | "data" | "ephemeral" | "action" | "list";
+  readonly type: string;
+}
+
 const tofuSite = "https://search.opentofu.org";
 
-const terraformFolders: Partial<Record<TypedContent, string>> = {
+const terraformFolders: Partial<Record<DocumentedType["mode"], string>> = {
   managed: "resources",
   data: "data-sources",
   ephemeral: "ephemeral-resources",
   action: "actions",
   list: "list-resources",
 };
-const tofuFolders: Partial<Record<TypedContent, string>> = { managed: "resources", data: "datasources" };
+const tofuFolders: Partial<Record<DocumentedType["mode"], string>> = { managed: "resources", data: "datasources" };
 
-/** The page of a provider, or of one of its types, for the version in the lock file. */
-export async function providerPage(
-  { workspace, module }: Pick<FileInModule, "workspace" | "module">,
-  provider: Provider,
-  of?: { mode: TypedContent; type: string },
-): Promise<string | undefined> {
+/** The page of a provider, or of one of its types. Without a version, that of the latest. */
+export function providerPage(provider: Provider, version: string | undefined, of?: DocumentedType): string | undefined {
   const { hostname, namespace, type } = provider;
-  const version = await workspace.lockedVersion(module, provider);
   const page = (folders: typeof tofuFolders): string | undefined =>
     of && folders[of.mode] && `docs/${folders[of.mode]}/${of.type.replace(/^[^_]*_/, "")}`;
   if (hostname === dialects.terraform.registryHost)
