@@ -6,6 +6,7 @@ import { access, cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } 
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { hasBrowserScript, inlineBrowserScripts } from "./browser-scripts.mjs";
+import { hasExample, inlineExamples } from "./inline-examples.mjs";
 import { runNpm } from "./run-npm.mjs";
 import { isOwnPackage, releaseVersion, workspacePackages } from "./workspace.mjs";
 
@@ -26,13 +27,14 @@ async function copyData(folder) {
   }
 }
 
-async function inlineScripts(folder) {
+async function inlineTexts(folder) {
   const files = await readdir(path.join(folder, "lib"), { recursive: true });
   for (const file of files.filter((name) => name.endsWith(".js"))) {
     const compiled = path.join(folder, "lib", file);
     const code = await readFile(compiled, "utf8");
-    if (hasBrowserScript(code))
-      await writeFile(compiled, await inlineBrowserScripts(code, path.join(folder, "src", path.dirname(file))));
+    if (!hasBrowserScript(code) && !hasExample(code)) continue;
+    const withScripts = await inlineBrowserScripts(code, path.join(folder, "src", path.dirname(file)));
+    await writeFile(compiled, inlineExamples(withScripts));
   }
 }
 
@@ -65,7 +67,7 @@ for (const { directory } of workspacePackages(root)) {
   await rm(path.join(folder, "lib"), { recursive: true, force: true });
   await rename(path.join(compiled, directory, "src"), path.join(folder, "lib"));
   await copyData(folder);
-  await inlineScripts(folder);
+  await inlineTexts(folder);
   // npm always packs LICENSE, and NOTICE only if a package lists it.
   const terms = await Promise.all(["LICENSE", "NOTICE"].map((file) => readFile(path.join(root, file), "utf8")));
   await writeFile(path.join(folder, "LICENSE"), terms.join("\n"));

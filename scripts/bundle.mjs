@@ -6,6 +6,7 @@ import { build } from "rolldown";
 import { minify } from "rolldown/utils";
 import { browserScripts } from "./browser-scripts.mjs";
 import { toolFiles, typeScriptFile } from "./copy-tools.mjs";
+import { inlinedExamples } from "./inline-examples.mjs";
 import { libraryEntries } from "./workspace.mjs";
 
 /** Libraries that few commands need. All groups share one copy. */
@@ -68,7 +69,7 @@ const common = {
   resolve: { conditionNames: ["landform-source", "node", "default"] },
   external: optionalPackages,
   transform: { target: "node20.19" },
-  plugins: [browserScripts, withoutAddOnFinders, withoutKeyFileReader],
+  plugins: [browserScripts, inlinedExamples, withoutAddOnFinders, withoutKeyFileReader],
   preserveEntrySignatures: "allow-extension",
   // What one entry loads on demand, another may need from the start.
   checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { build } from "esbuild";
 import { hasBrowserScript, inlineBrowserScripts } from "../browser-scripts.mjs";
+import { hasExample, inlineExamples } from "../inline-examples.mjs";
 
 /** The name, without `.js`, of the file for a specifier such as `@landform/lang/node`. */
 export function bundleName(specifier) {
@@ -28,7 +29,7 @@ export function bundlePackage(root, { directory, manifest, sources }, outdir) {
     sourcemap: true,
     sourcesContent: false,
     logLevel: "error",
-    plugins: [otherPackages, browserScriptsIn(sources)],
+    plugins: [otherPackages, inlinedTextsIn(sources)],
   });
 }
 
@@ -40,14 +41,15 @@ const otherPackages = {
   },
 };
 
-/** Only the files with a script pass through the plugin, because each call is a message to another process. */
-function browserScriptsIn(sources) {
+/** Only the files with a script or an example pass through the plugin, because each call is a message to another process. */
+function inlinedTextsIn(sources) {
   const read = (file) => readFileSync(file, "utf8");
-  const files = sources.filter((file) => file.endsWith(".ts") && hasBrowserScript(read(file)));
+  const inlinesText = (code) => hasBrowserScript(code) || hasExample(code);
+  const files = sources.filter((file) => file.endsWith(".ts") && inlinesText(read(file)));
   const filter = new RegExp(`^(${files.map((file) => file.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|")})$`);
   const load = async ({ path: file }) => ({
-    contents: await inlineBrowserScripts(read(file), path.dirname(file)),
+    contents: inlineExamples(await inlineBrowserScripts(read(file), path.dirname(file))),
     loader: "ts",
   });
-  return { name: "browser-scripts", setup: ({ onLoad }) => onLoad({ filter }, load) };
+  return { name: "inlined-texts", setup: ({ onLoad }) => onLoad({ filter }, load) };
 }

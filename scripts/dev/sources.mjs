@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
+import { exampleInputs } from "../inline-examples.mjs";
 import { workspacePackages } from "../workspace.mjs";
 
 /** The workspace's packages, each with its source files and a stamp that changes whenever its bundle could. */
@@ -16,7 +17,7 @@ export function stampedPackages(root) {
 /** The files on which the bundle of every package depends. */
 export function sharedInputs(root) {
   const manifests = ["package.json", "package-lock.json"].map((name) => path.join(root, name));
-  return [...manifests, ...filesBelow(path.join(root, "scripts"))];
+  return [...manifests, ...filesBelow(path.join(root, "scripts")), ...exampleInputs()];
 }
 
 /** The directory of the development build. Each state of the source has its own, so an older build never answers. */

@@ -29,6 +29,23 @@ async function starterOnMoto() {
     "site/.env.local": "",
     "site/.git/config": "",
     "network.tf.ts": manualFiles()["aws/main.tf.ts"],
+    "test/links.ts": `import { asset } from "landform/config";
+      import { lambda, queue, queueWorker, secret } from "../components/index.js";
+      import type { Variables } from "../functions/show.js";
+      const [code, use] = [asset("a.zip"), secret("a")];
+      lambda("untyped", { code, link: { ANY: use }, environment: { OTHER: "a" } });
+      lambda("unlinked", { code });
+      lambda<Variables & { LEVEL?: string }>("a", { code, link: { NOTES_TABLE: [use, use] }, environment: { LEVEL: "a" } });
+      // @ts-expect-error
+      lambda<Variables>("a", { code, link: { NOTES_TABEL: use } });
+      // @ts-expect-error
+      lambda<Variables>("a", { code, link: {} });
+      // @ts-expect-error
+      lambda<Variables>("a", { code });
+      // @ts-expect-error
+      lambda<Variables>("a", { code, link: { NOTES_TABLE: use }, environment: { LEVEL: "a" } });
+      // @ts-expect-error
+      queueWorker<Variables>("a", { code, queue: queue("a") });`,
     "test/routes.ts": `import { blocks, count, resource, t, variable } from "landform/config";
       const names = variable("names", { type: t.list(t.string) });
       resource("aws_route_table", "a", { count: 1, vpc_id: names[count.index], route: blocks({ cidr_block: "0.0.0.0/0" }) });`,

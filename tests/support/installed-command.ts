@@ -1,8 +1,7 @@
-import { cpSync, existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { haveMoto, startMoto } from "../kit/servers/moto.mjs";
-import { repository } from "./library-program.js";
 import { sandbox } from "./sandbox.js";
 import { typeErrors } from "./typescript-manual.js";
 
@@ -83,7 +82,8 @@ export async function stateBucket() {
 export function itWorksWhenInstalled(command: Command): void {
   it("runs the main job, and warns that its lock needs Perl or Python", async () => {
     const { run, directory } = newUser(command);
-    cpSync(path.join(repository, "examples", "quickstart"), directory, { recursive: true });
+    await run("new hcl .");
+    expect(existsSync(path.join(directory, ".gitignore"))).toBe(true);
     await run("init");
     expect(await run("plan -out=tfplan")).toContain("Warning: State lock does not exclude other tools");
     await run("apply tfplan");
@@ -92,6 +92,13 @@ export function itWorksWhenInstalled(command: Command): void {
     await run("fmt -check");
     await run("destroy -auto-approve");
     expect(await run("state list")).toBe("");
+  });
+
+  it("applies the template typescript by the commands that it prints", async () => {
+    const { run } = newUser(command);
+    const [first, second] = (await run("new typescript .")).match(/(?<=^ {2}landform ).*/gm) ?? [];
+    await run(first);
+    expect(await run(`${second} -auto-approve`)).toContain("Apply complete! Resources: 7 added");
   });
 
   it("applies and type-checks TypeScript: a configuration, a bundled function, a provider and a policy", async () => {

@@ -3,13 +3,20 @@ import { allow, type Link } from "./link.js";
 import { awsName } from "./names.js";
 import type { CommonOptions } from "./options.js";
 
-export interface LambdaOptions extends CommonOptions<ArgumentsOf<"aws_lambda_function">> {
+/** The variables of a handler that exports no type for them. */
+export type AnyVariables = Record<string, string>;
+
+export interface LambdaOptions<Variables = AnyVariables> extends CommonOptions<ArgumentsOf<"aws_lambda_function">> {
   /** The bundle of a module that exports `handler`. */
   readonly code: Asset;
   /** What the function may use, by environment variable: `{ NOTES_TABLE: [notes.read, notes.write] }`. */
-  readonly link?: Readonly<Record<string, Link | readonly [Link, ...Link[]]>>;
-  readonly environment?: Readonly<Record<string, Input<string>>>;
+  readonly link?: { readonly [Name in keyof Variables]: Link | readonly [Link, ...Link[]] };
+  /** Plain settings. In the handler's type, mark them as optional: `LOG_LEVEL?: string`. */
+  readonly environment?: { readonly [Name in keyof Variables]?: Input<string> };
 }
+
+/** `link` may only be left out if the handler requires no variable. */
+export type RequiredLinks<Variables> = Record<never, never> extends Variables ? unknown : { readonly link: unknown };
 
 export interface Lambda {
   readonly name: Ref<string>;
@@ -17,7 +24,14 @@ export interface Lambda {
   readonly invokeArn: Ref<string>;
 }
 
-/** A Lambda function with its own role, which may only write its log and use its links. */
+/**
+ * A Lambda function with its own role, which may only write its log and use its links. With the type of its handler's
+ * variables, as in `lambda<Variables>(...)`, the compiler checks the names in `link` and `environment`.
+ */
+export function lambda<Variables = AnyVariables>(
+  name: string,
+  options: NoInfer<LambdaOptions<Variables> & RequiredLinks<Variables>>,
+): Lambda;
 export function lambda(
   name: string,
   { code, link = {}, environment, cloudName = name, overrides }: LambdaOptions,

@@ -1,12 +1,16 @@
 import { component, resource } from "landform/config";
-import { type Lambda, type LambdaOptions, lambda } from "./lambda.js";
+import { type AnyVariables, type Lambda, type LambdaOptions, lambda, type RequiredLinks } from "./lambda.js";
 import type { Queue } from "./queue.js";
 
-export interface QueueWorkerOptions extends LambdaOptions {
+export interface QueueWorkerOptions<Variables = AnyVariables> extends LambdaOptions<Variables> {
   readonly queue: Queue;
 }
 
 /** A function that is called with batches of a queue's messages. If it throws, the whole batch is delivered again. */
+export function queueWorker<Variables = AnyVariables>(
+  name: string,
+  options: NoInfer<QueueWorkerOptions<Variables> & RequiredLinks<Variables>>,
+): Lambda;
 export function queueWorker(name: string, { queue, link, ...options }: QueueWorkerOptions): Lambda {
   const worker = lambda(name, { ...options, link: { WORKER_QUEUE_URL: queue.receive, ...link } });
   component(name, () =>

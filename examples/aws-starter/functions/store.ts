@@ -1,5 +1,11 @@
 import { DynamoDBClient, PutItemCommand } from "@aws-sdk/client-dynamodb";
 
+/** What stack.ts must link. */
+export interface Variables {
+  readonly NOTES_TABLE: string;
+}
+declare const process: { env: Variables };
+
 const dynamodb = new DynamoDBClient({});
 
 export async function handler(event: { Records: { body: string }[] }) {

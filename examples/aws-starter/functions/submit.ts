@@ -1,6 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { SendMessageCommand, SQSClient } from "@aws-sdk/client-sqs";
 
+/** What stack.ts must link. */
+export interface Variables {
+  readonly INBOX_QUEUE_URL: string;
+}
+declare const process: { env: Variables };
+
 const sqs = new SQSClient({});
 
 export async function handler({ body, isBase64Encoded }: { body?: string; isBase64Encoded?: boolean }) {

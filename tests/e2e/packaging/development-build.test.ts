@@ -14,6 +14,7 @@ it("runs the source as it is now, and never an older build", async () => {
   const box = sandbox({
     "package.json": "{}",
     "package-lock.json": "{}",
+    "examples/template-files.json": "{}",
     "providers/README.md": "",
     "packages/base/words/package.json": manifest("@landform/words"),
     "packages/apps/cli/package.json": manifest("@landform/cli"),

@@ -82,6 +82,7 @@ const cases: Record<string, Cases> = {
   modules: { works: ["roots/http: modules -json"] },
   "modules lock": { works: ["plain: modules lock"] },
   moves: { works: ["roots/http: moves -write", "roots: moves -all"] },
+  new: { works: ["home: new hcl project"] },
   output: {
     works: [...inRoots("output"), ...inRoots("output password"), "roots/http: output -raw name", "roots: output -all"],
     refused: [...inRoots("output -json"), "roots/http: output -raw password", "roots: output -all -json"],

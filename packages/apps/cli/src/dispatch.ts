@@ -181,6 +181,7 @@ const withoutState: ReadonlySet<string> = new Set([
   "version",
   "metadata_functions",
   "migrate",
+  "new",
   "server",
   "worker",
 ]);

@@ -120,7 +120,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:adopt|compare|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
+  /^(?:adopt|compare|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|new|providers|providers_schema|push|query|state_identities|state_pull|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

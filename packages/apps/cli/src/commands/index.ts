@@ -132,6 +132,7 @@ export const commands: CommandTable = {
     },
   },
   moves: entry("Propose moved blocks for what was renamed", async () => (await manage()).moves),
+  new: entry("Start a project from a template", async () => (await author()).newProject),
   output: entry("Show output values from your root module", async () => (await inspect()).output),
   providers: {
     summary: "Show the providers required for this configuration",

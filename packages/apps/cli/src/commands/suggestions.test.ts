@@ -23,7 +23,7 @@ it.each(
   expect(similarCommand(given, Object.keys(commands))).toBe(want);
 });
 
-it.each(["", "x", "up", "cd", "rm", "run", "new", "dev", "help", "down", "info", "clean", "deploy", "preview"])(
+it.each(["", "x", "up", "cd", "rm", "run", "dev", "help", "down", "info", "clean", "deploy", "preview"])(
   "%j suggests nothing",
   (given) => {
     expect(similarCommand(given, Object.keys(commands))).toBeUndefined();

@@ -1,0 +1,44 @@
+// `landform new` gets the files of an example by calling `inlineExample("quickstart")`, and every kind of build replaces
+// that call. Files in a package would not do, because npm drops each `.gitignore`.
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+
+const examples = fileURLToPath(new URL("../examples", import.meta.url));
+/** The tracked files of each example. A build may have no Git to ask, and must not ship a state that lies beside them. */
+const listFile = path.join(examples, "template-files.json");
+const call = /\binlineExample\("([^"]+)"\)/g;
+
+/** A plugin for Rolldown. */
+export const inlinedExamples = {
+  name: "inlined-examples",
+  transform: {
+    filter: { id: /\.ts$/, code: "inlineExample(" },
+    handler: (code) => ({ code: inlineExamples(code), map: null }),
+  },
+};
+
+export function hasExample(code) {
+  return code.search(call) !== -1;
+}
+
+/** Replace each call in `code` by an object on one line, which has the text of each file by its path. */
+export function inlineExamples(code) {
+  return code.replace(call, (_, example) => {
+    const texts = listedFiles()[example].map((file) => [
+      file,
+      readFileSync(path.join(examples, example, file), "utf8"),
+    ]);
+    return `(${JSON.stringify(Object.fromEntries(texts))})`;
+  });
+}
+
+/** The files that `inlineExamples` may read. */
+export function exampleInputs() {
+  const lists = Object.entries(listedFiles());
+  return [listFile, ...lists.flatMap(([example, files]) => files.map((file) => path.join(examples, example, file)))];
+}
+
+function listedFiles() {
+  return JSON.parse(readFileSync(listFile, "utf8"));
+}
