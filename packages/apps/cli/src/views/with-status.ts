@@ -1,3 +1,4 @@
+import { isOwnName } from "@landform/dialect";
 import type { EngineEvent } from "@landform/engine";
 import type { DownloadProgress } from "@landform/installer";
 import type { Screen } from "../terminal.js";
@@ -11,7 +12,7 @@ type Work<Event, Result> = (onEvent: (event: Event) => void) => Promise<Result>;
 /** The live view for an apply, if a person is watching. Under another name, such as `terraform`, the usual lines stay. */
 export async function openApplyView(context: ViewContext): Promise<ApplyView | undefined> {
   const screen = screenForStatus(context);
-  if (screen === undefined || !/^landform/i.test(context.program)) return undefined;
+  if (screen === undefined || !isOwnName(context.program)) return undefined;
   return new (await import("./live/apply-view.js")).ApplyView(screen);
 }
 
