@@ -113,6 +113,22 @@ describe("interrupts", () => {
       expect(stderr).toContain(listOf(...names));
     });
 
+    it("the list hides a key that is another root's secret", async () => {
+      const files = {
+        "a/main.tf": 'output "key" {\n  value = "hunter2hunter2"\n  sensitive = true\n}\n',
+        "b/main.tf": `data "terraform_remote_state" "a" {
+          backend = "local"
+          config  = { path = "../a/terraform.tfstate" }
+        }
+        ${sleeps.replace("count = 2", "for_each = toset([data.terraform_remote_state.a.outputs.key])")}`,
+      };
+      const { stderr } = await interrupted(files, ["-all"], "-no-color", 1);
+      expect(stderr.match(/A new object for .*?\]/g)).toEqual([
+        'A new object for time_sleep.wait["(sensitive value 1)"]',
+      ]);
+      expect(stderr).not.toContain("hunter2");
+    });
+
     it("programs get each error, and the list as a log line", async () => {
       const { stdout } = await interrupted({ "main.tf": sleeps }, [], "-json", 2);
       const events = stdout

@@ -1,3 +1,4 @@
+import { withLostObject } from "@landform/diagnostics";
 import { describe, expect, it } from "vitest";
 import {
   hasHiddenKeys,
@@ -64,6 +65,11 @@ const diagnostic = (key) => {
 it("hides the keys in each text of a diagnostic", () => {
   expect(hideKeysInDiagnostic(diagnostic("k3y"), project)).toEqual(diagnostic("hidden"));
   expect(hideKeysInDiagnostic({ summary: "a", detail: "b" }, project)).toEqual({ summary: "a", detail: "b" });
+});
+
+it("hides the key of an object that may exist, in its advice and in its record", () => {
+  const lost = (key) => withLostObject(diagnostic(key), `a.b["${key}"]`);
+  expect(hideKeysInDiagnostic(lost("k3y"), project)).toEqual(lost("hidden"));
 });
 
 describe("a plan has hidden keys", () => {

@@ -55,13 +55,15 @@ function blockOf(address: AbsResourceInstance | AbsActionInstance): string {
 }
 
 export function hideKeysInDiagnostic(diagnostic: Diagnostic, project: KeyedProject): Diagnostic {
-  const { address, summary, detail, note } = diagnostic;
+  const { address, summary, detail, note, extra } = diagnostic;
+  const lost = extra?.kind === "lostObject" ? extra.object : undefined;
   return {
     ...diagnostic,
     ...(address && { address: hideKeys(address, project) }),
     summary: hideKeys(summary, project),
     detail: hideKeys(detail, project),
     ...(note && { note: hideKeys(note, project) }),
+    ...(lost && { extra: { kind: "lostObject", object: { ...lost, address: hideKeys(lost.address, project) } } }),
   };
 }
 
