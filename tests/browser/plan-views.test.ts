@@ -9,6 +9,7 @@ import { defineAction, defineProvider } from "@landform/provider-sdk";
 import { type LandformPlan, memoryBackend, open } from "landform";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { haveBrowser, useBrowser } from "../support/browser.js";
+import { sandbox } from "../support/sandbox.js";
 
 const hostile = '</script><img src=x onerror="document.title=1"> ``` @someone \u001b[2J\u202e';
 const files = {
@@ -247,6 +248,32 @@ describe.skipIf(!haveBrowser)("the HTML page (needs Chromium)", () => {
     expect(await texts("tbody tr:first-child > *")).toEqual(["triggers_replaceforces replacement", "1", "2"]);
     expect(await texts(".source")).toContain("triggers_replace = var.round");
     expect(await texts(".node title")).toEqual(["terraform_data.base: replace 1", "terraform_data.user: update 3"]);
+  });
+
+  it("groups the changes of a component, and filters by it", async () => {
+    const box = sandbox({
+      "main.tf.ts": `import { component, resource } from "landform/config";
+        const thing = (name) => resource("terraform_data", name, {});
+        component("api", () => [thing("a"), component("db", () => thing("disk")), thing("z")]);
+        component("api_v2", () => thing("a"));
+        thing("api_key");`,
+    });
+    await box.run(["plan", "-out=saved"]);
+    const { page, texts, errors } = await show("", (await box.run(["show", "-html", "saved"])).stdout);
+    expect(await texts("#entries > * > code")).toEqual([
+      "component.api",
+      "terraform_data.api_a",
+      "terraform_data.api_z",
+      "component.api > component.api_db",
+      "terraform_data.api_db_disk",
+      "Outside of components",
+      "terraform_data.api_key",
+      "component.api_v2",
+      "terraform_data.api_v2_a",
+    ]);
+    await page.selectOption("#component", "component.api");
+    expect(await texts("#count")).toEqual(["3 of 5"]);
+    expect(errors).toEqual([]);
   });
 
   it("hides unknown values of a new object until asked", async () => {

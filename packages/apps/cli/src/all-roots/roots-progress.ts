@@ -11,7 +11,9 @@ export function rootsProgress(job: Omit<RootsJob, "flags">, live: ApplyView | un
   if (live === undefined) return { onEvent: printEvent, onProgress: (progress) => showRootsProgress(job, progress) };
   return {
     watch(roots, work) {
-      const plans = roots.flatMap(({ content, paused }) => (paused && content ? [content.plan] : []));
+      const plans = roots.flatMap(({ name, content, paused }) =>
+        paused && content ? [{ root: name, plan: content.plan }] : [],
+      );
       return live.during(plans, work);
     },
     onEvent(root, event) {

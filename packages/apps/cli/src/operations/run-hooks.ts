@@ -93,7 +93,7 @@ function watchInTerminal({ context, interrupts, view, live }: ShownJob, { option
   return (operation, work) => {
     if (operation.kind === "apply" && live !== undefined) {
       const onEvent = both((event: EngineEvent) => live.record(event), showProgress(context, live));
-      return interrupts.during(() => live.during([operation.plan], () => work(onEvent)));
+      return interrupts.during(() => live.during([{ plan: operation.plan }], () => work(onEvent)));
     }
     const isPlan = operation.kind === "plan";
     const progress = showProgress(isPlan && view.format === "summary" ? { ...context, concise: true } : context);

@@ -29,8 +29,11 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
     )
     .sort((a, b) => compareGroups(a.first, b.first));
   const bySources = groupBy(firsts, (each) => sourcesKey(each.first) || each);
-  const changes = [...bySources.values()].flat().flatMap(({ plan, first }) =>
-    withConsequences(first).flatMap((group) =>
+  const changes = [...bySources.values()].flat().flatMap(({ plan, first }) => {
+    const componentsOf = ({ block }: ReviewItem): readonly string[] =>
+      plans[plan]?.details?.componentsOf?.(block).map(escapeLine) ?? [];
+    const placeOfCause = first.items.map((item) => componentsOf(item).join());
+    return withConsequences(first).flatMap((group) =>
       group.items.map((item): PageChange => {
         const { kind, address, block, module, type, remarks } = item;
         const condition = escapeLine(item.change?.condition ?? "");
@@ -41,18 +44,33 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
         ].join(", ");
         const indexes = { rows: diffRows(item).map(rows.indexOf), causes: causes.indexOf(item.causes()) };
         const outside = group.outside.length === 0 ? [] : outsideCauses([item]);
+        const components = componentsOf(item);
         const optional = {
+          ...(components.length > 0 && { components }),
           ...(condition !== "" && { condition }),
           ...(signOf(kind, item) !== itemKinds[kind].symbol && { sign: signOf(kind, item) }),
           ...(first.sources.length > 0 && { heading: sourcesKey(first) }),
           ...(outside.length > 0 && { outside: outside.map(({ text, leaves }) => text + leafList(leaves)).join("; ") }),
         };
-        const isConsequence = group !== first;
+        // In another component it is not listed below its cause.
+        const isConsequence = group !== first && placeOfCause.includes(components.join());
         return { plan, kind, address, block, module, type, remarks, hint, isConsequence, ...indexes, ...optional };
       }),
-    ),
-  );
-  return { kinds: itemKinds, plans: plans.map(pagePlan), changes, rows: rows.values, causes: causes.values };
+    );
+  });
+  return {
+    kinds: itemKinds,
+    plans: plans.map(pagePlan),
+    changes: byComponent(changes),
+    rows: rows.values,
+    causes: causes.values,
+  };
+}
+
+/** Bring the changes of each component together, at the place of its first and so most destructive one. */
+function byComponent(changes: readonly PageChange[], depth = 0): readonly PageChange[] {
+  const groups = groupBy(changes, ({ plan, components }) => components?.[depth] && `${plan} ${components[depth]}`);
+  return [...groups].flatMap(([key, group]) => (key === undefined ? group : byComponent(group, depth + 1)));
 }
 
 /** An entry has the values of its own instance, where those of a group differ. */

@@ -31,6 +31,8 @@ export interface PageChange {
   readonly block: string;
   readonly module: string;
   readonly type: string;
+  /** The addresses of the components that it is in, outermost first. Absent if there are none. */
+  readonly components?: readonly string[];
   readonly remarks: readonly string[];
   /** Of a conditional replacement, such as "only if zone changes". */
   readonly condition?: string;

@@ -34,6 +34,7 @@ The rest of this page needs JavaScript.</pre>
     <div id="filters">
       <input id="search" type="search" placeholder="Search names and values" aria-label="Search">
       <select id="plan" aria-label="Filter by plan"></select>
+      <select id="component" aria-label="Filter by component"></select>
       <select id="module" aria-label="Filter by module"></select>
       <select id="type" aria-label="Filter by type"></select>
     </div>

@@ -25,6 +25,8 @@ export interface PlanDetails extends Pick<PlanRenderOptions, "dialect" | "mode" 
   readonly causesOf: (change: ResourceChangeDocument) => readonly CauseStep[];
   /** The causes of an output's change, or of the part of it that `keys` lead to. */
   readonly outputCausesOf: (name: string, keys?: readonly (string | number)[]) => readonly CauseStep[];
+  /** The addresses of the components that a block is in, outermost first. Only the HTML view uses it. */
+  readonly componentsOf?: (block: string) => readonly string[];
   /** The resource blocks that each block depends on, by address without instance keys. Only the HTML view uses it. */
   readonly dependencies?: ReadonlyMap<string, readonly string[]>;
 }

@@ -1,6 +1,8 @@
 import path from "node:path";
+import { parseAbsResourceInstance } from "@landform/addrs";
 import type { PlanDocument } from "@landform/json-output";
 import {
+  componentFinder,
   concealSecrets,
   createSecretMasker,
   driftedObjects,
@@ -97,11 +99,16 @@ function planDetails({ project, plan }: PlanOfProject, schemas: SchemaCatalog, m
   const shown = plan.changes.filter(hasEffect);
   const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
   const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));
+  const findComponents = componentFinder(plan.components);
   const stepsOf = (explanation: Explanation | OutputExplanation) =>
     causeSteps(explanation, project.lookup).steps?.map((step) => published(step, project, masker)) ?? [];
   return {
     ...diffSettings(plan, schemas, project.dialect),
     document,
+    componentsOf(block) {
+      const address = plan.components && parseAbsResourceInstance(block);
+      return address === undefined ? [] : findComponents(address);
+    },
     causesOf(asked) {
       const change = changes.get(asked);
       return change === undefined ? [] : stepsOf(explainer.resource(change));

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { EngineEvent } from "@landform/engine";
-import type { Plan } from "@landform/plan";
+import { componentFinder, type Plan } from "@landform/plan";
 import { formatSeconds } from "@landform/project";
 import { watchTerminalTurns } from "@landform/system";
 import type { Screen } from "../../terminal.js";
@@ -21,6 +21,9 @@ const replacedEvents: ReadonlySet<EngineEvent["kind"]> = new Set([
 
 /** From this duration on, a command ends with its slowest objects. */
 const longMs = 10_000;
+
+/** By the name of the root. */
+type ComponentFinders = ReadonlyMap<string | undefined, ReturnType<typeof componentFinder>>;
 
 interface Round {
   readonly progress: OperationProgress;
@@ -43,11 +46,15 @@ export class ApplyView {
     this.#now = now;
   }
 
-  /** Show the view while `work` applies `plans`. */
-  async during<T>(plans: readonly Plan[], work: () => Promise<T>): Promise<T> {
-    const total = plans.reduce((sum, plan) => sum + stepsOf(plan), 0);
+  /** Show the view while `work` applies `plans`. Each has the name of its root if the run has several. */
+  async during<T>(
+    plans: readonly { readonly root?: string; readonly plan: Plan }[],
+    work: () => Promise<T>,
+  ): Promise<T> {
+    const total = plans.reduce((sum, { plan }) => sum + stepsOf(plan), 0);
     const progress = new OperationProgress("apply", total, this.#now);
-    const { redraw, stop } = showStatus(this.#screen, () => this.#lines(progress));
+    const finders = new Map(plans.map(({ root, plan }) => [root, componentFinder(plan.components)]));
+    const { redraw, stop } = showStatus(this.#screen, () => this.#lines(progress, finders));
     const stopWatching = watchTerminalTurns((isTaken) => {
       this.#isTerminalTaken = isTaken;
       if (isTaken) redraw();
@@ -108,12 +115,13 @@ export class ApplyView {
     return this.#isTerminalTaken || this.#round?.progress.runsLocalCommand === true;
   }
 
-  #lines(progress: OperationProgress): readonly string[] {
+  #lines(progress: OperationProgress, finders: ComponentFinders): readonly string[] {
     if (!progress.hasEvents || this.#isHidden) return [];
     const { rows, columns } = this.#screen.size;
     // Half of the screen is left for the closing lines, and for the view to wrap in when the window narrows.
     const room = { rows: Math.floor(rows / 2) - 2, columns: columns - 1 };
-    return ["", progress.totals(room.columns), ...runningLines(progress.running, room, this.#now())];
+    const calls = progress.running.map((call) => ({ ...call, components: finders.get(call.root)?.(call.address) }));
+    return ["", progress.totals(room.columns), ...runningLines(calls, room, this.#now())];
   }
 }
 

@@ -1,11 +1,27 @@
-import { type AbsResourceInstance, formatModuleInstance, formatResourceInstance } from "@landform/addrs";
+import { formatModuleInstance, formatResourceInstance } from "@landform/addrs";
 import { escapeLine, formatCount, groupBy } from "@landform/diagnostics";
 import { type RunningCall, timedLine } from "./operation-progress.js";
 import { shortened } from "./text-width.js";
 
+interface ListedCall extends RunningCall {
+  /** The addresses of the components that the object is in, outermost first. */
+  readonly components?: readonly string[] | undefined;
+}
+
 /** The group in which the view lists an object, and its name there. The group is empty at the top of a root. */
-function placeOf({ module, resource, key }: AbsResourceInstance): { readonly group: string; readonly name: string } {
-  return { group: formatModuleInstance(module), name: formatResourceInstance(resource, key) };
+function placeOf({ address, components = [] }: ListedCall): { readonly group: string; readonly name: string } {
+  const { module, resource, key } = address;
+  const name = formatResourceInstance(resource, key);
+  if (components.length === 0) return { group: formatModuleInstance(module), name };
+  const componentsAt = (depth: number): readonly string[] => {
+    const prefix = module
+      .slice(0, depth)
+      .map((call) => `module.${call.name}.`)
+      .join("");
+    return components.filter((each) => each.startsWith(`${prefix}component.`)).map((each) => each.slice(prefix.length));
+  };
+  const steps = module.flatMap((call, depth) => [formatModuleInstance([call]), ...componentsAt(depth + 1)]);
+  return { group: [...componentsAt(0), ...steps].join(" > "), name };
 }
 
 /** `text` after the name of its root, if the run has several. */
@@ -15,12 +31,13 @@ export function inRootText(root: string | undefined, text: string): string {
 
 /** The oldest calls that fit in `room`, below a heading for each root and group. */
 export function runningLines(
-  calls: readonly RunningCall[],
+  calls: readonly ListedCall[],
   room: { readonly rows: number; readonly columns: number },
   now: number,
 ): readonly string[] {
-  const rows = calls.slice(0, Math.max(0, room.rows)).map(({ root, address, verb, since }) => {
-    const { group, name } = placeOf(address);
+  const rows = calls.slice(0, Math.max(0, room.rows)).map((call) => {
+    const { root, verb, since } = call;
+    const { group, name } = placeOf(call);
     const start = timedLine(now - since, `${verb} `);
     return {
       heading: inRootText(root, group),

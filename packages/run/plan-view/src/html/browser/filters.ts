@@ -7,9 +7,11 @@ type Filter = (change: PageChange) => boolean;
 /** The changes that match the search, the menus and the pressed kinds. */
 export function matchingChanges(): readonly PageChange[] {
   const [plan, module, type] = [control("plan").value, control("module").value, control("type").value];
+  const component = control("component").value;
   const filters = searchWords().map(wordFilter);
   if (state.kinds.size > 0) filters.push((change) => state.kinds.has(change.kind));
   if (plan !== "") filters.push((change) => change.plan === Number(plan));
+  if (component !== "") filters.push((change) => change.components?.includes(component) === true);
   if (module !== "") filters.push((change) => isInModule(change, module));
   if (type !== "") filters.push((change) => change.type === type);
   return data.changes.filter((change) => filters.every((passes) => passes(change)));
@@ -17,7 +19,7 @@ export function matchingChanges(): readonly PageChange[] {
 
 export function resetFilters(): void {
   state.kinds.clear();
-  for (const id of ["search", "plan", "module", "type"]) control(id).value = "";
+  for (const id of ["search", "plan", "component", "module", "type"]) control(id).value = "";
 }
 
 export function matchesSearch(row: DiffRow): boolean {
@@ -46,8 +48,9 @@ let rowTexts: readonly string[] | undefined;
 function wordFilter(word: string): Filter {
   rowTexts ??= data.rows.map(rowText);
   const isInRow = rowTexts.map((text) => text.includes(word));
-  return ({ address, hint, heading = "", outside = "", rows }) =>
-    `${address} ${hint} ${heading} ${outside}`.toLowerCase().includes(word) || rows.some((row) => isInRow[row]);
+  return ({ address, hint, components = [], heading = "", outside = "", rows }) =>
+    `${address} ${hint} ${components.join(" ")} ${heading} ${outside}`.toLowerCase().includes(word) ||
+    rows.some((row) => isInRow[row]);
 }
 
 function rowText({ path, before, after, lines = [] }: DiffRow): string {

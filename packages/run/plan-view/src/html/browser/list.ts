@@ -3,26 +3,45 @@ import { formatCount } from "./counts.js";
 import { showDetail } from "./detail.js";
 import { byId, html, show } from "./dom.js";
 import { matchingChanges, resetFilters } from "./filters.js";
-import { data, hashOf, hasManyPlans, planOf, state } from "./model.js";
+import { components, data, hashOf, hasManyPlans, itemAt, planOf, state } from "./model.js";
 
 export const entryHeight = 48;
 export const list = byId("list");
 
+/** A line above the entries of a component, or of a cause. */
+interface Heading {
+  readonly kind: "component" | "sources";
+  readonly text: string;
+}
+
 /** What the list has, from the top: headings, and indexes into `state.shown`. */
-let lines: readonly (string | number)[] = [];
+let lines: readonly (Heading | number)[] = [];
 
 /** List the changes that match the filters, and select `wanted` if it is one of them. */
 export function applyFilters(wanted = state.selected): void {
   state.shown = matchingChanges();
-  lines = state.shown.flatMap(({ heading }, index) =>
-    heading === undefined || heading === state.shown[index - 1]?.heading ? index : [heading, index],
-  );
+  lines = state.shown.flatMap((change, index) => [...headingsAbove(change, state.shown[index - 1]), index]);
   const pressed: ReadonlySet<string> = state.kinds;
   for (const chip of byId("kinds").querySelectorAll("button"))
     chip.setAttribute("aria-pressed", String(pressed.has(chip.value)));
   byId("count").textContent = `${formatCount(state.shown.length)} of ${formatCount(data.changes.length)}`;
   byId("entries").style.height = `${lines.length * entryHeight}px`;
   select(wanted && state.shown.includes(wanted) ? wanted : state.shown[0]);
+}
+
+function headingsAbove(change: PageChange, previous: PageChange | undefined): readonly Heading[] {
+  const headings: Heading[] = [];
+  const component = componentTitle(change);
+  const startsComponent = components.length > 0 && component !== (previous && componentTitle(previous));
+  if (startsComponent) headings.push({ kind: "component", text: component });
+  if (change.heading !== undefined && (startsComponent || change.heading !== previous?.heading))
+    headings.push({ kind: "sources", text: change.heading });
+  return headings;
+}
+
+function componentTitle(change: PageChange): string {
+  if (change.components === undefined) return "Outside of components";
+  return `${hasManyPlans ? `${planOf(change).name}: ` : ""}${change.components.join(" > ")}`;
 }
 
 export function clearFilters(wanted?: PageChange): void {
@@ -39,8 +58,7 @@ export function showEntries(): void {
   const first = Math.max(0, Math.floor(list.scrollTop / entryHeight) - 10);
   const inView = lines.slice(first, first + Math.ceil(list.clientHeight / entryHeight) + 20);
   const entries = inView.map((line, offset) => {
-    const change = typeof line === "number" ? state.shown[line] : undefined;
-    const node = change ? entry(change, Number(line)) : headingLine(String(line));
+    const node = typeof line === "number" ? entry(itemAt(state.shown, line), line) : headingLine(line);
     node.style.top = `${(first + offset) * entryHeight}px`;
     return node;
   });
@@ -53,7 +71,7 @@ let hashTimer: number | undefined;
 function select(change: PageChange | undefined): void {
   state.selected = change;
   const line = Math.max(0, lines.indexOf(selectedIndex()));
-  const top = (typeof lines[line - 1] === "string" ? line - 1 : line) * entryHeight;
+  const top = (lines.indexOf(selectedIndex() - 1) + 1) * entryHeight;
   list.scrollTop = Math.min(top, Math.max(list.scrollTop, (line + 1) * entryHeight - list.clientHeight));
   showEntries();
   showDetail();
@@ -70,8 +88,8 @@ function selectedIndex(): number {
 /** `module.a["b"].module.c.` */
 const modulePrefix = /^(module\.[^.[]+(\[("([^"\\]|\\.)*"|[0-9]+)])?\.)+/;
 
-function headingLine(text: string): HTMLElement {
-  return html("div", { class: "sources", role: "presentation", title: text }, html("code", {}, text));
+function headingLine({ kind, text }: Heading): HTMLElement {
+  return html("div", { class: kind, role: "presentation", title: text }, html("code", {}, text));
 }
 
 function entry(change: PageChange, index: number): HTMLElement {

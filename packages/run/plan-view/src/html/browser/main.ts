@@ -6,7 +6,7 @@ import { byId, html, show } from "./dom.js";
 import { rootModule } from "./filters.js";
 import { onKey } from "./keyboard.js";
 import { applyFilters, clearFilters, list, showEntries } from "./list.js";
-import { data, groupBy, hashOf, hasManyPlans, plans, state } from "./model.js";
+import { components, data, groupBy, hashOf, hasManyPlans, plans, state } from "./model.js";
 import { notices } from "./notices.js";
 
 show(byId("kinds"), [...groupBy(data.changes, (change) => change.kind)].map(kindChip));
@@ -39,9 +39,15 @@ function fillMenus(): void {
   const modules = distinct("module").map((name) => option(name || rootModule, name || "Root module"));
   const types = distinct("type").map((name) => option(name, name));
   show(byId("plan"), option("", "All plans"), names);
+  show(
+    byId("component"),
+    option("", "All components"),
+    components.map((name) => option(name, name)),
+  );
   show(byId("module"), option("", "All modules"), modules);
   show(byId("type"), option("", "All types"), types);
   byId("plan").hidden = !hasManyPlans;
+  byId("component").hidden = components.length === 0;
 }
 
 function followLink(): void {

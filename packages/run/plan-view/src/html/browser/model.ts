@@ -33,6 +33,9 @@ interface ViewState {
 export const data: PageData = JSON.parse(byId("data").textContent);
 export const plans: readonly Plan[] = data.plans.map(indexPlan);
 export const hasManyPlans = plans.length > 1;
+export const components: readonly string[] = [
+  ...new Set(data.changes.flatMap((change) => change.components ?? [])),
+].sort();
 export const state: ViewState = { kinds: new Set(), shown: data.changes, selected: undefined, showsAllRows: false };
 
 export function planOf(change: PageChange): Plan {
@@ -76,7 +79,7 @@ function indexPlan(plan: PagePlan, index: number): Plan {
   };
 }
 
-function itemAt<Item>(items: readonly Item[], index: number): Item {
+export function itemAt<Item>(items: readonly Item[], index: number): Item {
   const item = items[index];
   if (item === undefined) throw new Error(`the page's data has no item ${index}`);
   return item;
