@@ -390,6 +390,7 @@ describe("no remote run starts", () => {
   it("with patterns or lifecycle rules, unless the server announces them", async () => {
     const { run, runs, here, server } = await initialized();
     expect(await run("plan -target=a.*", 1)).toContain("does not support patterns in -target");
+    expect(await run("plan -target=component.api", 1)).toContain("does not support components in -target");
     here.write({ "landform.hcl": 'lifecycle "*" { prevent_destroy = true }' });
     expect(await run("plan", 1)).toContain("does not support the lifecycle rules");
     expect(runs.runs).toEqual([]);

@@ -14,6 +14,7 @@ export { suggestsMoves } from "./explanation/suggests-moves.js";
 export { findTiedChanges, type TiedChanges } from "./explanation/tied-changes.js";
 export { unconfiguredDeletions, unconfiguredDeletionWarning } from "./explanation/unconfigured-deletions.js";
 export type { ExplainInput } from "./explanation/values-of-plan.js";
+export { componentAddress, expandComponentsOfPlan } from "./graph/expand-components.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {
   ApplyRequest,

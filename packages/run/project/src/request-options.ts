@@ -115,7 +115,7 @@ const declarations: Declarations = {
       {
         name: "target",
         value: "ADDR",
-        help: "Plan only for this module, resource or instance and what it depends on. * stands for any text. Can be repeated.",
+        help: "Plan only for this module, resource, instance or component.KEY and what it depends on. * stands for any text. Can be repeated.",
       },
       {
         name: "target-file",
@@ -132,7 +132,7 @@ const declarations: Declarations = {
       {
         name: "exclude",
         value: "ADDR",
-        help: "Leave this module, resource or instance and its dependents out of the plan. Can be repeated.",
+        help: "Leave this module, resource, instance or component.KEY and its dependents out of the plan. Can be repeated.",
       },
       {
         name: "exclude-file",

@@ -94,6 +94,7 @@ function decode(attribute: RunAttribute, value: unknown): unknown {
 /** What a run can need beyond the protocol. Another server would ignore it or fail late, so ours lists these in a header. */
 export const runExtensions = {
   "address-patterns": "patterns in -target and -replace",
+  components: "components in -target",
   "lifecycle-rules": "the lifecycle rules in landform.hcl",
   rounds: "rounds (-rounds, or the setting in landform.hcl)",
 } as const;

@@ -1,5 +1,6 @@
-import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, quoted } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
+import { expandComponentsOfPlan } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import { changeSummaryLine, outputsLine } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
@@ -227,7 +228,10 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
     const { checkSavedPlan } = await import("../groups/all-roots.js");
     if (report(context, await checkSavedPlan(value, context))) return 1;
   }
-  if (report(context, ignoredWithSavedPlan(args.options, value.plan))) return 1;
+  const unknown = new DiagnosticList();
+  const addresses = expandComponentsOfPlan(args.options, value.project.root, value.plan, unknown);
+  if (report(context, unknown.items)) return 1;
+  if (report(context, ignoredWithSavedPlan({ ...args.options, ...addresses }, value.plan))) return 1;
   // The plan already has the values of the roots file, apart from ephemeral ones.
   const { first = [], last = [] } = context.environmentVariables ?? {};
   const typed = args.variables.filter((each) => !first.includes(each) && !last.includes(each));

@@ -1,11 +1,12 @@
 import {
-  type AddressPattern,
+  type AbsResourceInstance,
   formatAbsResourceInstance,
   matchesPattern,
   parseAbsResourceInstance,
   parsePattern,
 } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { expandComponentsOfPlan } from "@landform/engine";
 import { explanationsDocument, formatDocument } from "@landform/json-output";
 import {
   type Cause,
@@ -49,7 +50,7 @@ export const why: Command = {
     summary: "Explain why a resource is changed or replaced",
     description: [
       "Explains why a plan creates, updates, replaces or destroys an object: the attributes involved, the configuration lines that set them, and the changes in its dependencies that affect them. Sensitive values are not shown.",
-      "The address is a resource, a module or an output. An omitted instance key stands for all instances, and * for any text.",
+      "The address is a resource, a module, component.KEY or an output. An omitted instance key stands for all instances, and * for any text.",
       "Without a plan file, creates a new plan using the options of the plan command.",
     ],
     options: [{ flag: "-json", text: "Print a JSON document." }, ...runHelp("plan")],
@@ -98,7 +99,19 @@ function parseAddress(text: string, diags: DiagnosticList): Subject | undefined 
   const address = parsePattern(text, found);
   const summary = `Invalid address "${text}"`;
   diags.addAll(found.items.map(({ severity, detail }) => ({ severity, summary, detail })));
-  return address && { kind: "objects", ...address };
+  return address && objectsAt(text, [text]);
+}
+
+function objectsAt(text: string, addresses: readonly string[]): Objects {
+  const patterns = addresses.flatMap((address) => parsePattern(address) ?? []);
+  return { kind: "objects", text, includes: (address) => patterns.some((each) => matchesPattern(each, address)) };
+}
+
+/** Only the configuration tells whether an address is a component's. */
+function resolved(subject: Subject, project: Project, plan: Plan, diags: DiagnosticList): Subject {
+  if (subject.kind === "output") return subject;
+  const { text } = subject;
+  return objectsAt(text, expandComponentsOfPlan({ targets: [text] }, project.root, plan, diags).targets);
 }
 
 /** Standard output has only the answer. Warnings go to standard error. */
@@ -126,9 +139,12 @@ async function showExplanation(
   context: CommandContext,
   project: Project,
   plan: Plan,
-  address: Subject,
+  subject: Subject,
   isJson: boolean,
 ): Promise<number> {
+  const diags = new DiagnosticList();
+  const address = resolved(subject, project, plan, diags);
+  if (report(context, diags.items)) return 1;
   if (address.kind !== "output" && wasRead(plan, address)) return showAlreadyRead(context, address, isJson);
   const explainer = await explainPlan(project, plan);
   const explanations =
@@ -145,7 +161,13 @@ async function showExplanation(
 }
 
 /** What to explain: an output of the root module, or objects. */
-type Subject = ({ readonly kind: "objects" } & AddressPattern) | { readonly kind: "output"; readonly name: string };
+type Subject = Objects | { readonly kind: "output"; readonly name: string };
+
+interface Objects {
+  readonly kind: "objects";
+  readonly text: string;
+  readonly includes: (address: AbsResourceInstance) => boolean;
+}
 
 function formatSubject(subject: Subject): string {
   return subject.kind === "output" ? `output.${subject.name}` : subject.text;
@@ -157,20 +179,16 @@ function explainOutput({ outputChanges }: Plan, asked: string, explainer: Explai
   return [...explanations, ...withUpstream(upstream, explainer)];
 }
 
-function explainObjects(plan: Plan, target: AddressPattern, explainer: Explainer): readonly Explanation[] {
+function explainObjects(plan: Plan, target: Objects, explainer: Explainer): readonly Explanation[] {
   const changes = changesAt(plan, target);
   return withUpstream(changes.length > 0 ? changes : movedThrough(plan, target, explainer), explainer);
 }
 
 /** The changes of objects that a chain of moves takes through `target`. */
-function movedThrough(
-  { changes }: Plan,
-  target: AddressPattern,
-  explainer: Explainer,
-): readonly ResourceInstanceChange[] {
+function movedThrough({ changes }: Plan, target: Objects, explainer: Explainer): readonly ResourceInstanceChange[] {
   const leavesTarget = (cause: Cause): boolean => {
     const from = cause.kind === "moved" ? parseAbsResourceInstance(cause.from) : undefined;
-    return from !== undefined && matchesPattern(target, from);
+    return from !== undefined && target.includes(from);
   };
   return changes.filter((change) => isMove(change) && explainer.resource(change).causes.some(leavesTarget));
 }
@@ -179,24 +197,23 @@ function movedThrough(
  * The changes at `target`, without the no-ops unless there is nothing else. If the plan has nothing there, the changes of
  * the objects that move away from it.
  */
-function changesAt({ changes }: Plan, target: AddressPattern): readonly ResourceInstanceChange[] {
-  const inside = changes.filter(({ address }) => matchesPattern(target, address));
-  if (inside.length === 0) return changes.filter(({ previousAddress }) => matchesPattern(target, previousAddress));
+function changesAt({ changes }: Plan, target: Objects): readonly ResourceInstanceChange[] {
+  const inside = changes.filter(({ address }) => target.includes(address));
+  if (inside.length === 0) return changes.filter(({ previousAddress }) => target.includes(previousAddress));
   const preferred = inside.filter(hasEffect);
   return preferred.length > 0 ? preferred : inside;
 }
 
-/** Whether `target` is a data source that was read during planning. */
-function wasRead(plan: Plan, target: AddressPattern): boolean {
-  if (!/(?:^|\.)data\./.test(target.text) || changesAt(plan, target).length > 0) return false;
+/** Whether `target` has only data sources that were read during planning. */
+function wasRead(plan: Plan, target: Objects): boolean {
+  if (!/(?:^|\.)(?:data|component)\./.test(target.text) || changesAt(plan, target).length > 0) return false;
   return [...plan.priorState.resources.values()].some(
     ({ module, resource, instances }) =>
-      resource.mode === "data" &&
-      [...instances.keys()].some((key) => matchesPattern(target, { module, resource, key })),
+      resource.mode === "data" && [...instances.keys()].some((key) => target.includes({ module, resource, key })),
   );
 }
 
-async function showAlreadyRead(context: CommandContext, target: AddressPattern, isJson: boolean): Promise<number> {
+async function showAlreadyRead(context: CommandContext, target: Objects, isJson: boolean): Promise<number> {
   if (!isJson) context.terminal.out(`${target.text} was read while planning: nothing is left to do for it.\n`);
   else await showAsJson(context, []);
   return 0;

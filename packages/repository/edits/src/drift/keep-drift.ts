@@ -1,5 +1,6 @@
 import { Limiter } from "@landform/dag";
-import { hasErrors } from "@landform/diagnostics";
+import { DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { expandComponentsOfPlan } from "@landform/engine";
 import { driftedObjects } from "@landform/plan";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
 import type { Draft, FileChange } from "../files/draft.js";
@@ -147,12 +148,17 @@ async function openRoot(
   report: DriftReport,
   pending: PendingObject[],
 ): Promise<DriftedRoot | undefined> {
-  const { name, watch, selection = {} } = target;
+  const { name, watch, selection: given = {} } = target;
   const first = target.planned ?? (await watch.plan(draft.files));
   if (first === undefined) throw new Interrupted();
+  const unknown = new DiagnosticList();
+  const selection = isPlanned(first)
+    ? { ...given, ...expandComponentsOfPlan(given, first.project.root, first.plan, unknown) }
+    : given;
   const problems = [
     ...first.diagnostics,
-    ...(first.plan ? planProblems(first.plan, selection, name === undefined) : []),
+    ...unknown.items,
+    ...(first.plan && !unknown.hasErrors ? planProblems(first.plan, selection, name === undefined) : []),
   ];
   report(name, problems, first.sources);
   if (isPlanned(first) && !hasErrors(problems)) {

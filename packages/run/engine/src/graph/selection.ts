@@ -16,6 +16,7 @@ import { nearestModule } from "../config-tree.js";
 import { warningAt } from "../diagnostics.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import { similarResource } from "../evaluate/undeclared.js";
+import { componentAddress } from "./expand-components.js";
 import { type TargetPatterns, TargetSet } from "./target-set.js";
 
 /** Which part of a configuration an operation is limited to: some of it, or all but some of it. */
@@ -56,7 +57,9 @@ export function selectionWarning(
   { config, dialect }: { readonly config: ModuleNode; readonly dialect: Dialect },
   state: State,
 ): Diagnostic {
-  const unknown = addresses.flatMap((text) => (isPattern(text) ? [] : (unknownAddress(text, config, state) ?? [])));
+  const unknown = addresses
+    .filter((text) => !isPattern(text) && componentAddress(text, config) === undefined)
+    .flatMap((text) => unknownAddress(text, config, state) ?? []);
   const detail = `This plan covers only part of the configuration, because of ${selectionOptions(dialect)}. Other changes may be pending: run a full plan afterwards to see them.`;
   return warningAt(undefined, "Resource targeting is in effect", [detail, ...unknown].join("\n\n"));
 }

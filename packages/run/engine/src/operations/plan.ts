@@ -13,6 +13,7 @@ import { buildGraph } from "../graph/build-graph.js";
 import { configGraph, graphWithoutImports } from "../graph/config-graph.js";
 import { destroyPlanGraph } from "../graph/destroy-plan-graph.js";
 import { excludedMoves } from "../graph/excluded-moves.js";
+import { expandComponents } from "../graph/expand-components.js";
 import { parseInvoke } from "../graph/parse-invoke.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
@@ -91,8 +92,9 @@ function planOnce(
     const rules = evaluateRules(context, request.variables, diags);
     diags.addAll(checkRuleAttributes(rules, planned.context.config, schemas));
     const moves = moveObjects(context.config, request.priorState, context.dialect);
-    const selection = parseSelection(request, { config: context.config, states: [moves.state] }, diags);
-    if (selection !== undefined) {
+    const addresses = expandComponents(request, { config: context.config, ...moves }, diags);
+    const selection = parseSelection(addresses, { config: context.config, states: [moves.state] }, diags);
+    if (selection !== undefined && !diags.hasErrors) {
       diags.add(selectionWarning([...request.targets, ...request.excludes], context, moves.state));
       diags.addAll(excludedMoves(moves, selection));
     }
@@ -103,7 +105,7 @@ function planOnce(
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const requested: Planning = {
       ...planned,
-      request,
+      request: { ...request, ...addresses },
       providers,
       schemas,
       constants,

@@ -12,6 +12,7 @@ import {
 } from "@landform/backends/remote-runs";
 import { landformFileName } from "@landform/config";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { componentAddress } from "@landform/engine";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
 import { misplacedRules } from "../dialect-choice/misplaced-rules.js";
 import { writeGeneratedBlocks } from "../plan/generated-config.js";
@@ -110,6 +111,7 @@ async function prepareRequest(
   const extensions = [
     ...(hasRounds ? (["rounds"] as const) : []),
     ...([...targets, ...replace].some(isPattern) ? (["address-patterns"] as const) : []),
+    ...(targets.some((text) => componentAddress(text, project.root)) ? (["components"] as const) : []),
     ...(hasRules ? (["lifecycle-rules"] as const) : []),
   ];
   const request = {

@@ -1,6 +1,7 @@
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { type Dialect, dialectNamed, hasFeature } from "@landform/dialect";
+import { componentAddress } from "@landform/engine";
 import { dataDirectoryOf } from "@landform/installer";
 import { optionsWithOwnAddresses } from "@landform/multi-root/scratch";
 import { chooseDialect, type Project, withBackend } from "@landform/project";
@@ -54,6 +55,10 @@ export async function startPlanners(
   const dialect = runner.askedDialect || runner.env.LANDFORM_DIALECT ? usual : release;
 
   const request = hasManyRoots ? optionsWithOwnAddresses(root, session.request, []) : session.request;
+  const { targets = [], excludes = [] } = request;
+  const component = [...targets, ...excludes].find((text) => componentAddress(text, project.root));
+  if (component !== undefined)
+    return obstacle(`${engine.release} cannot select ${component}`, "Name the resources and modules of the component.");
   const variables = environment.variables.filter(
     (each) => each.kind === "file" || !hasManyRoots || project.root.module.variables.has(each.name),
   );

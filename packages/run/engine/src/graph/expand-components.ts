@@ -1,0 +1,136 @@
+import {
+  type AbsResourceInstance,
+  formatAbsResource,
+  formatAbsResourceInstance,
+  formatModule,
+  formatModuleInstance,
+  formatResource,
+  isPattern,
+  moduleOf,
+  parseTarget,
+  type Target,
+} from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
+import { abridge, type Diagnostic, type DiagnosticSink } from "@landform/diagnostics";
+import { didYouMean } from "@landform/hcl";
+import { isMove, type Plan } from "@landform/plan";
+import type { State } from "@landform/state";
+import { moduleAt, modulesIn } from "../config-tree.js";
+import { declaredComponents } from "../declared-components.js";
+import { errorAt } from "../diagnostics.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
+import { TargetSet } from "./target-set.js";
+
+interface Addresses {
+  readonly targets: readonly string[];
+  readonly excludes: readonly string[];
+}
+
+interface Surroundings {
+  readonly config: ModuleNode;
+  /** With the moves applied. */
+  readonly state: State;
+  readonly moved: readonly { readonly from: AbsResourceInstance; readonly to: AbsResourceInstance }[];
+}
+
+/** `component.KEY` has the form of a resource's address. */
+type ComponentAddress = Exclude<Target, { readonly kind: "module" }>;
+
+/**
+ * Replace each `component.KEY` with the addresses of its members, which a saved plan can store and every tool can apply.
+ * One that has no members is reported and stays, because a list without targets would select everything.
+ */
+export function expandComponents(given: Addresses, within: Surroundings, diags: DiagnosticSink): Addresses {
+  const expand = (texts: readonly string[], extras: typeof formerAddresses): readonly string[] =>
+    texts.flatMap((text) => {
+      if (isComponentPattern(text, within)) diags.add(componentPattern(text));
+      const component = componentAddress(text, within.config);
+      if (component === undefined || within.state.resources.has(formatAbsResource(component))) return text;
+      const members = membersOf(component, within.config);
+      if (members.length > 0) return [...members, ...extras(component, within)];
+      diags.add(unknownComponent(text, within.config));
+      return text;
+    });
+  return { targets: expand(given.targets, formerAddresses), excludes: expand(given.excludes, undeclaredWithPrefix) };
+}
+
+/** The same for a plan that has been made from `config`. */
+export function expandComponentsOfPlan(
+  { targets = [], excludes = [] }: { readonly [Option in keyof Addresses]?: Addresses[Option] | undefined },
+  config: ModuleNode,
+  plan: Plan,
+  diags: DiagnosticSink,
+): Addresses {
+  const moved = plan.changes
+    .filter(isMove)
+    .map(({ previousAddress, address }) => ({ from: previousAddress, to: address }));
+  return expandComponents({ targets, excludes }, { config, state: plan.previousRunState, moved }, diags);
+}
+
+/** Undefined if `text` has another form, or names a declared resource of the type `component`. */
+export function componentAddress(text: string, config: ModuleNode): ComponentAddress | undefined {
+  const target = text.includes("component") && !isPattern(text) ? parseTarget(text) : undefined;
+  if (target === undefined || target.kind === "module") return undefined;
+  const { module, resource } = target;
+  if (resource.mode !== "managed" || resource.type !== "component") return undefined;
+  const node = moduleAt(config, moduleOf(module));
+  return node && resourceConfig(node.module, resource) ? undefined : target;
+}
+
+function membersOf(component: ComponentAddress, config: ModuleNode): readonly string[] {
+  if (component.kind === "resourceInstance") return [];
+  const program = moduleAt(config, moduleOf(component.module))?.module.program;
+  return (program?.components.get(component.resource.name) ?? []).map((member) => beside(component, member)).sort();
+}
+
+/** Where the members' objects move from, since a move cannot be planned in part. */
+function formerAddresses(component: ComponentAddress, { config, moved }: Surroundings): readonly string[] {
+  const members = new TargetSet(membersOf(component, config).flatMap((member) => parseTarget(member) ?? []));
+  return moved
+    .filter(({ from, to }) => members.contains(to) && !members.contains(from))
+    .map(({ from }) => formatAbsResourceInstance(from));
+}
+
+/** These may have been members. Only their names say so, which is reason enough to spare them, but not to destroy them. */
+function undeclaredWithPrefix(component: ComponentAddress, { config, state }: Surroundings): readonly string[] {
+  const path = moduleOf(component.module);
+  const node = moduleAt(config, path);
+  if (node === undefined) return [];
+  const prefix = `${component.resource.name}_`;
+  const names = [...state.resources.values()].flatMap(({ module, resource }) => {
+    if (path.some((name, depth) => module[depth]?.name !== name)) return [];
+    const call = module[path.length]?.name;
+    if (call !== undefined) return call.startsWith(prefix) && !node.children.has(call) ? formatModule([call]) : [];
+    return resource.name.startsWith(prefix) && !resourceConfig(node.module, resource) ? formatResource(resource) : [];
+  });
+  return Array.from(new Set(names), (name) => beside(component, name));
+}
+
+/** The address of `name` in the module of `component`. */
+function beside({ module }: ComponentAddress, name: string): string {
+  return module.length === 0 ? name : `${formatModuleInstance(module)}.${name}`;
+}
+
+function unknownComponent(text: string, config: ModuleNode): Diagnostic {
+  const known = [...declaredComponents(config).keys()];
+  const advice =
+    known.length === 0
+      ? " This configuration has none."
+      : didYouMean(text, known) || ` The components are ${abridge(known, 10).join(", ")}.`;
+  const detail = `${text} is not a component that declares a resource, a data source or a module.${advice}`;
+  return errorAt(undefined, "Unknown component", detail);
+}
+
+/** Such a pattern would match nothing, so that `-exclude` would spare nothing. */
+function isComponentPattern(text: string, { config, state }: Surroundings): boolean {
+  if (!isPattern(text) || !/(?:^|[.*])(?<!\bmodule\.)component\.[^.]+$/.test(text)) return false;
+  const declared = [...modulesIn(config)].flatMap(({ module }) => [...module.managedResources.values()]);
+  const stored = Array.from(state.resources.values(), ({ resource }) => resource);
+  const isReal = [...declared, ...stored].some(({ type }) => type.endsWith("component"));
+  return !isReal && declaredComponents(config).size > 0;
+}
+
+function componentPattern(text: string): Diagnostic {
+  const detail = `A pattern matches only resources, so ${text} would select nothing. Name each component in full.`;
+  return errorAt(undefined, "Pattern of components", detail);
+}
