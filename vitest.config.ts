@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { defaultServerConditions, type Plugin } from "vite";
 import { defaultExclude, defineConfig } from "vitest/config";
 import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.mjs";
+import { hasExample, inlinedExamples } from "./scripts/inline-examples.mjs";
 import { constantBindings } from "./tests/support/constant-bindings.js";
 import { FileTimes, LongestFirst } from "./tests/support/file-times.js";
 import { leftOutFiles, runsLongTests } from "./tests/support/long-tests.js";
@@ -30,13 +31,13 @@ const endToEnd = {
 // Node does not use the condition "module", and cannot load what the AWS SDK offers for it.
 const conditions = ["landform-source", ...defaultServerConditions.filter((name) => name !== "module")];
 
-/** The cache of transformed modules would not notice a change to a script that a module inlines. */
-const uncachedBrowserScripts: Plugin = {
-  ...browserScripts,
+/** The cache of transformed modules would not notice a change to a text that a module inlines. */
+const uncached = (plugin: Plugin, inlinesText: (code: string) => boolean): Plugin => ({
+  ...plugin,
   configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) => (hasBrowserScript(sourceCode) ? false : undefined));
+    experimental_defineCacheKeyGenerator(({ sourceCode }) => (inlinesText(sourceCode) ? false : undefined));
   },
-};
+});
 
 /** The limits only end a test that hangs, so they leave room for a busy machine. */
 const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: { timeout: 30_000 } } };
@@ -53,7 +54,7 @@ const sharedWorkers = { isolate: false, setupFiles: ["tests/measure-file.ts", "t
 const long = { name: "long", description: "Runs where CI is set, or when its file is named.", skip: !runsLongTests };
 
 const project = (name: string, options: object) => ({
-  plugins: [constantBindings, uncachedBrowserScripts],
+  plugins: [constantBindings, uncached(browserScripts, hasBrowserScript), uncached(inlinedExamples, hasExample)],
   ssr: { resolve: { conditions } },
   test: {
     name,

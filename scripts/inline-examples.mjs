@@ -9,7 +9,7 @@ const examples = fileURLToPath(new URL("../examples", import.meta.url));
 const listFile = path.join(examples, "template-files.json");
 const call = /\binlineExample\("([^"]+)"\)/g;
 
-/** A plugin for Rolldown. */
+/** A plugin for Rolldown and Vite. */
 export const inlinedExamples = {
   name: "inlined-examples",
   transform: {
