@@ -44,7 +44,9 @@ export const moves = rootsCommand({
     const file = path.posix.join(directory, rootsFileName);
     const problems = flags.write && blocks.length > 0 ? await writeRootsMoves(directory, blocks) : undefined;
     const isWritten = problems !== undefined && !hasErrors(problems);
-    const roots = inside.map(({ name, found }) => ({ root: name, ...movesDocument(found, written.get(name)) }));
+    const roots = inside
+      .filter(({ found }) => found.blocks.length > 0 || found.ambiguous.length > 0)
+      .map(({ name, found }) => ({ root: name, ...movesDocument(found, written.get(name)) }));
     const document = {
       format_version: "1.0",
       blocks,

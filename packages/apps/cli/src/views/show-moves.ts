@@ -1,15 +1,20 @@
-import { type AbsResourceInstance, formatAbsResourceInstance, formatMoveEndpoint } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance, formatModule, formatMoveEndpoint } from "@landform/addrs";
+import { abridge } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { movedBlocksText } from "@landform/project";
 
 /** The blocks, and everything else as comments, so that the whole output is valid in a `.tf` file. */
 export function movesText(found: FoundMoves, writtenTo: string | undefined): string {
+  const open = withoutCovered(found);
   const notes = [
     updateNote(found),
     ignoredNote(found),
-    ...found.ambiguous.filter((each) => !isPair(each)).map(ambiguityNote),
-    decisionNote(found),
+    ...open.ambiguous.filter((each) => !isPair(each)).map(ambiguityNote),
+    tieNote(found),
+    callNote(found),
+    decisionNote(open),
     conclusion(found, writtenTo),
+    obstacleNote(found),
     lossNote(found),
   ];
   const comments = notes.filter(({ length }) => length > 0).map((lines) => lines.map((line) => `# ${line}\n`).join(""));
@@ -73,6 +78,74 @@ function isPair({ from, to }: FoundMoves["ambiguous"][number]): boolean {
   return from.length === 1 && to.length === 1;
 }
 
+/** What is left to decide once the calls for components have been. */
+function withoutCovered(found: FoundMoves): FoundMoves {
+  const covered = componentsThat("keeps", found).flatMap(({ objects }) => objects);
+  const names = new Set(covered.map(nameOf));
+  const modules = new Set(
+    covered.flatMap(({ module }) =>
+      module.flatMap((step, index) =>
+        [step, { ...step, key: undefined }].map((last) =>
+          formatMoveEndpoint({ kind: "module", module: [...module.slice(0, index), last] }),
+        ),
+      ),
+    ),
+  );
+  return {
+    ...found,
+    ambiguous: found.ambiguous.filter(({ from }) => !from.every((address) => names.has(nameOf(address)))),
+    undecided: found.undecided.filter(
+      ({ from }) => !(from.kind === "module" ? modules : names).has(formatMoveEndpoint(from)),
+    ),
+  };
+}
+
+type Component = FoundMoves["components"][number];
+
+function componentsThat(verdict: Component["verdict"], { components }: FoundMoves): readonly Component[] {
+  return components.filter((each) => each.verdict === verdict);
+}
+
+function callOf({ module, from, to }: Component): string {
+  const place = module.length === 0 ? "" : ` // in the program of ${formatModule(module)}`;
+  return `moved({ from: "${from}", to: "${to}" });${place}`;
+}
+
+function callNote(found: FoundMoves): readonly string[] {
+  const calls = componentsThat("keeps", found).map(callOf);
+  const heading = [
+    "To decide: if a component was renamed, this call keeps its objects.",
+    "Copy it into your program, outside of any component. -write does not add it.",
+  ];
+  return calls.length === 0 ? [] : [...heading, ...calls];
+}
+
+function tieNote(found: FoundMoves): readonly string[] {
+  const tied = componentsThat("tied", found);
+  const keys = (end: "from" | "to"): string => [...new Set(tied.map((each) => each[end]))].join(", ");
+  const heading =
+    'Ambiguous: these components fit equally well. Call "moved" with the two keys of each that was renamed.';
+  return tied.length === 0 ? [] : [heading, `  from ${keys("from")}`, `  to   ${keys("to")}`];
+}
+
+const mostObstacles = 20;
+
+function obstacleNote(found: FoundMoves): readonly string[] {
+  if (found.obstacles.length === 0) return [];
+  const lines = found.obstacles.map(({ from, to, causes, isUnknown }) => {
+    const cause = `${causes.join(", ")}${isUnknown ? " (unknown until apply)" : ""}`;
+    return `${nameOf(from)} -> ${nameOf(to)}: ${cause}`;
+  });
+  return [
+    ...componentsThat("replaces", found).map(
+      ({ from, to }) => `The component "${from}" may have been renamed to "${to}".`,
+    ),
+    "These cannot move, because of an argument that forces a replacement:",
+    ...abridge(lines, mostObstacles).map((line) => `  ${line}`),
+    "To keep an object, give that argument its old value, and run this again.",
+  ];
+}
+
 function decisionNote({ undecided }: FoundMoves): readonly string[] {
   const blocks = movedBlocksText(undecided).split("\n").filter(Boolean);
   const heading = [
@@ -95,8 +168,10 @@ function objects(count: number): string {
   return count === 1 ? "1 object" : `${count} objects`;
 }
 
-function conclusion({ pairs: { length }, undecided }: FoundMoves, writtenTo: string | undefined): readonly string[] {
-  if (length === 0) return undecided.length === 0 ? ["No moves to propose."] : [];
+function conclusion(found: FoundMoves, writtenTo: string | undefined): readonly string[] {
+  const { length } = found.pairs;
+  if (length === 0)
+    return found.undecided.length + componentsThat("keeps", found).length === 0 ? ["No moves to propose."] : [];
   const next = writtenTo === undefined ? "-write adds them to moved.tf." : `They were added to ${writtenTo}.`;
   return [`These blocks keep ${objects(length)}. ${next}`];
 }

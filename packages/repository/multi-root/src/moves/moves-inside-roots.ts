@@ -44,7 +44,9 @@ export async function findMovesInsideRoots(
       run.report(name, diagnostics, project.lookup);
       return undefined;
     }
-    if (found.blocks.length > 0 || found.ambiguous.length > 0) results.push({ name, project, plan, found });
+    const { blocks, ambiguous, components, obstacles } = found;
+    if ([blocks, ambiguous, components, obstacles].some(({ length }) => length > 0))
+      results.push({ name, project, plan, found });
   }
   return results;
 }

@@ -22,6 +22,8 @@ export interface Vacancy {
   /** The paths of the sensitive values that the provider would generate. */
   readonly secretPaths: readonly string[];
   readonly fits: readonly Fit[];
+  /** The orphans that the provider would replace here, the nearest first. */
+  readonly obstacles: ReadonlyMap<Orphan, Obstacle>;
   /** The orphan most like it, if one stands out, even if the provider would replace it. */
   readonly nearest: Orphan | undefined;
   /** The orphan that the walk put here, so that dependents were planned with its values. */
@@ -30,6 +32,16 @@ export interface Vacancy {
   readonly updates: readonly string[] | undefined;
   /** The attributes in which `assumed` differs from the configuration, unseen because of `ignore_changes`. */
   readonly ignored: readonly string[];
+}
+
+/** An object that would be replaced at the address that it resembles. It has only names, because values may be secret. */
+export interface Obstacle {
+  readonly from: AbsResourceInstance;
+  readonly to: AbsResourceInstance;
+  /** The arguments that force the replacement, or its other cause. */
+  readonly causes: readonly string[];
+  /** Those arguments are merely unknown, often because another object cannot move. */
+  readonly isUnknown: boolean;
 }
 
 /** Orphans that the provider plans without replacement, all equally well. Vacancies may share one set. */

@@ -4,17 +4,21 @@ import {
   formatAbsResource,
   formatAbsResourceInstance,
 } from "@landform/addrs";
+import { compareStrings } from "@landform/cty";
 import { type Diagnostic, groupBy, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { isReplace } from "@landform/plan";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { plan } from "../operations/plan.js";
 import { type Moves, moveObjects } from "../refactoring/move-objects.js";
-import type { Orphan } from "./candidates.js";
+import type { Obstacle, Orphan, Vacancy } from "./candidates.js";
+import { type CallTrial, conflictingPairs, type TriedCall, tryCalls, validCalls } from "./component-calls.js";
 import { displacedObjects } from "./displaced-objects.js";
 import { Evidence } from "./evidence.js";
 import { probeChoices, referredOrphans, type Walked } from "./follow-references.js";
 import { type Matching, matchPairs } from "./match-pairs.js";
 import { type MovedBlock, movedBlocks } from "./moved-blocks.js";
+import { obstaclesBetween } from "./obstacles.js";
+import { type ComponentMove, type RenamedComponent, renamedComponents } from "./renamed-components.js";
 import type { Pair } from "./tie-breakers.js";
 import { type SearchMemory, TrialPlan } from "./trial-plan.js";
 import { carries, undecidedBlocks } from "./undecided-blocks.js";
@@ -36,6 +40,17 @@ export interface FoundMoves {
   /** What a plan with the blocks still destroys, and what it still replaces. None if planning failed. */
   readonly destroyed: Addresses;
   readonly replaced: Addresses;
+  /** The components that seem to be renamed. Only the user can decide that. */
+  readonly components: readonly FoundComponent[];
+  /** Why objects that the plan still destroys cannot move to the addresses that they resemble. */
+  readonly obstacles: readonly Obstacle[];
+}
+
+export interface FoundComponent extends ComponentMove {
+  /** Its call keeps every member, or leaves some in `obstacles`, or fits no better than another call. */
+  readonly verdict: "keeps" | "replaces" | "tied";
+  /** The old addresses of the objects that the call moves. */
+  readonly objects: Addresses;
 }
 
 type Addresses = readonly AbsResourceInstance[];
@@ -66,7 +81,7 @@ export async function findMoves(
     ...ties.map(({ orphans, vacancies }) => ({ from: sorted(orphans), to: sorted(vacancies) })),
     ...doubtful.map(([vacancy, orphan]) => ({ from: [orphan.address], to: [vacancy.address] })),
   ];
-  const open = { ambiguous, undecided: search.undecided(settled) };
+  const open = { ambiguous, undecided: search.undecided(settled), components: [], obstacles: [] };
   // An instance that a failed plan has not reached might fit as well as those that it has.
   if (hasErrors(diagnostics))
     return { value: { blocks: [], pairs: [], ...open, destroyed: [], replaced: [] }, diagnostics };
@@ -81,10 +96,69 @@ export async function findMoves(
     ignored,
   }));
   pairs.sort((a, b) => compareAbsResourceInstances(a.from, b.from));
-  const destinations = new Map(Array.from(matched, ([{ address }, { name }]) => [name, address]));
-  const blocks = movedBlocks({ ...context, state: request.priorState, modules, destinations });
-  const value = { blocks: blocks.value, pairs: hasErrors(blocks.diagnostics) ? [] : pairs, ...open, ...losses };
+  const trial = { context, request: planRequest(request), modules };
+  const blocks = blocksFor(trial, [...matched]);
+  const value = {
+    blocks: blocks.value,
+    pairs: hasErrors(blocks.diagnostics) ? [] : pairs,
+    ...open,
+    ...losses,
+    components: componentsOf(search, trial, blocks.value),
+    obstacles: obstaclesOf(search, settled),
+  };
   return { value, diagnostics: [...diagnostics, ...blocks.diagnostics] };
+}
+
+function planRequest(request: MovesRequest): PlanRequest {
+  return { ...request, mode: "normal", targets: [], excludes: [], forceReplace: [] };
+}
+
+function blocksFor(
+  { context, request, modules }: CallTrial,
+  pairs: readonly Pair[],
+): WithDiagnostics<readonly MovedBlock[]> {
+  const destinations = new Map(pairs.map(([{ address }, { name }]) => [name, address]));
+  return movedBlocks({ ...context, state: request.priorState, modules, destinations });
+}
+
+function componentsOf(
+  { calls, tiedCalls }: Search,
+  trial: CallTrial,
+  blocks: readonly MovedBlock[],
+): readonly FoundComponent[] {
+  const renames = (keeps: boolean) =>
+    calls.filter(({ obstacles }) => (obstacles.length === 0) === keeps).map(({ rename }) => rename);
+  const judged = (verdict: FoundComponent["verdict"], all: readonly RenamedComponent[]): readonly FoundComponent[] =>
+    all
+      .map(({ module, from, to, pairs }) => ({
+        module,
+        from,
+        to,
+        verdict,
+        objects: sorted(pairs.map(([, orphan]) => orphan)),
+      }))
+      .sort((a, b) => compareStrings(a.from, b.from));
+  return [
+    ...judged("keeps", validCalls(trial, renames(true), blocks)),
+    ...judged("replaces", renames(false)),
+    ...judged("tied", tiedCalls),
+  ];
+}
+
+function obstaclesOf({ calls, orphans }: Search, { vacancies, pairs, doubtful, ties }: Settled): readonly Obstacle[] {
+  const paired = [...pairs, ...doubtful, ...calls.flatMap(({ rename }) => rename.pairs)].flat();
+  const taken = new Set(
+    [...paired, ...ties.flatMap((tie) => [...tie.vacancies, ...tie.orphans])].map(({ name }) => name),
+  );
+  const isFree = ({ name }: Vacancy | Orphan): boolean => !taken.has(name);
+  // An unknown value may only be waiting for a decision.
+  const isDecided = doubtful.length === 0 && ties.length === 0;
+  const others = obstaclesBetween(vacancies.filter(isFree), orphans.filter(isFree)).filter(
+    ({ isUnknown }) => isDecided || !isUnknown,
+  );
+  return [...calls.flatMap(({ obstacles }) => obstacles), ...others].sort(
+    (a, b) => Number(a.isUnknown) - Number(b.isUnknown) || compareAbsResourceInstances(a.from, b.from),
+  );
 }
 
 function lossesOf({ plan, pairs }: Settled, orphans: readonly Orphan[]): Pick<FoundMoves, "destroyed" | "replaced"> {
@@ -111,6 +185,8 @@ type Settled = Judged & Walked & Pick<TrialPlan, "modules">;
 class Search {
   /** Of the last plan that was no probe. */
   diagnostics: readonly Diagnostic[] = [];
+  calls: readonly TriedCall[] = [];
+  tiedCalls: readonly RenamedComponent[] = [];
   readonly #context: OperationContext;
   readonly #memory: SearchMemory;
   readonly #moves: Moves;
@@ -118,13 +194,16 @@ class Search {
   readonly #proven = new Map<string, Orphan>();
   /** By the name of a vacancy: the orphan that other objects have shown to belong there. */
   readonly #vouched = new Map<string, Orphan>();
-  /** The names of the vacancies that wait for the decision on their module. */
+  /** The names of the vacancies that wait for the decision on their module or component. */
   readonly #withheld = new Set<string>();
+  /** As given. Later plans of the search start from the state that the first has refreshed. */
+  readonly #original: MovesRequest;
   #request: MovesRequest;
   #corrections = 0;
 
   constructor(context: OperationContext, request: MovesRequest) {
     this.#context = context;
+    this.#original = request;
     this.#request = request;
     this.#moves = moveObjects(context.config, request.priorState, context.dialect);
     const { resources } = this.#moves.state;
@@ -147,14 +226,34 @@ class Search {
     // A module cannot move as a whole once some of its objects have, so they all wait for the one decision.
     const modules = this.undecided(settled).filter(({ from }) => from.kind === "module");
     const inside = [...settled.pairs].filter((pair) => modules.some((block) => carries(block, pair)));
-    if (inside.length === 0) return settled;
-    for (const [{ name }] of inside) this.#withheld.add(name);
+    await this.#tryComponents(settled);
+    const waiting = [...inside, ...conflictingPairs(this.calls, settled.pairs)];
+    if (waiting.length === 0) return settled;
+    for (const [{ name }] of waiting) this.#withheld.add(name);
     this.#corrections = 0;
     return this.#settle();
   }
 
   undecided({ doubtful, pairs, modules }: Settled): readonly MovedBlock[] {
     return undecidedBlocks({ doubtful, evident: [...pairs], state: this.#moves.state, modules });
+  }
+
+  async #tryComponents({ vacancies, pairs: evident, modules }: Settled): Promise<void> {
+    if (modules === undefined || hasErrors(this.diagnostics)) return;
+    const context = this.#context;
+    const { likely, tied } = renamedComponents({
+      config: context.config,
+      moves: this.#moves,
+      orphans: this.orphans,
+      vacancies,
+      evident,
+    });
+    this.tiedCalls = tied;
+    if (likely.length === 0) return;
+    const trial = { context, request: planRequest(this.#original), modules };
+    const members = new Set(likely.flatMap(({ pairs }) => pairs.flat()));
+    const others = [...evident].filter(([vacancy]) => !members.has(vacancy));
+    this.calls = await tryCalls(trial, likely, blocksFor(trial, others).value);
   }
 
   async #searchWithDisplaced(): Promise<Settled | undefined> {
@@ -239,8 +338,7 @@ class Search {
     choices: ReadonlyMap<string, Orphan | undefined>,
   ): Promise<WithDiagnostics<(Walked & Pick<TrialPlan, "modules">) | undefined>> {
     const trial = new TrialPlan(this.#memory, choices);
-    const request: PlanRequest = { ...this.#request, mode: "normal", targets: [], excludes: [], forceReplace: [] };
-    const { value, diagnostics } = await plan(this.#context, request, trial);
+    const { value, diagnostics } = await plan(this.#context, planRequest(this.#request), trial);
     if (value === undefined || this.#context.signal?.aborted === true) return { value: undefined, diagnostics };
     const vacancies = trial.vacancies.toSorted((a, b) => compareAbsResourceInstances(a.address, b.address));
     return { value: { plan: value, vacancies, modules: trial.modules }, diagnostics };

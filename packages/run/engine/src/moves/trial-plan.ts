@@ -2,7 +2,7 @@ import { formatAbsProviderConfig, formatInstanceKey } from "@landform/addrs";
 import { attributeStep, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, groupBy } from "@landform/diagnostics";
 import { traversalsIn } from "@landform/hcl";
-import { type Change, differingLeaves, type Leaves, leavesOf } from "@landform/plan";
+import { type Change, differingLeaves, type Leaves, leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import { writtenAt } from "../evaluate/written-argument.js";
 import type { Effect } from "../resource/findings.js";
@@ -13,7 +13,8 @@ import { presentObject } from "../resource/present-object.js";
 import type { ConfiguredInstance, ResourceInstance } from "../resource/resource-block.js";
 import { storedForm } from "../resource/stored-form.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
-import type { Fit, Orphan, Vacancy } from "./candidates.js";
+import type { Fit, Obstacle, Orphan, Vacancy } from "./candidates.js";
+import { obstacleIn } from "./obstacles.js";
 import { OrphanPool, type Tier } from "./orphan-pool.js";
 import { keptParts, theOnly } from "./tie-breakers.js";
 
@@ -100,19 +101,26 @@ export class TrialPlan implements MoveTrial {
     }
     const creation = await planManaged(instance, history, run.options, diags);
     const pool = this.#pools.get(poolOf(instance));
-    const planned = pool && changeIn(creation.effects)?.after;
+    const planned = pool && changeIn(creation.effects)?.change.after;
     const isOccupied = this.#memory.isOccupied(instance) && !this.isDisplaced(name);
     if (pool === undefined || planned === undefined || isOccupied) return creation;
     this.modules = run.modules;
     const answers = new Map<Orphan, Answer>();
+    const obstacles = new Map<Orphan, Obstacle>();
     const ask = async (orphan: Orphan): Promise<Answer | undefined> => {
       const moved = await planAsMoved(
         instance,
         { ...history, stored: orphan.stored, previousAddress: orphan.address },
         run,
       );
-      const answer = moved && { ...moved, ignored: ignoredAttributes(instance, moved.change.before, planned) };
-      if (answer !== undefined) answers.set(orphan, answer);
+      if (moved === undefined) return undefined;
+      const { findings, planned: asMoved } = moved;
+      const { change } = asMoved;
+      const obstacle = obstacleIn(asMoved);
+      if (obstacle !== undefined) obstacles.set(orphan, obstacle);
+      if (change.action !== "no-op" && change.action !== "update") return undefined;
+      const answer = { findings, change, ignored: ignoredAttributes(instance, change.before, planned) };
+      answers.set(orphan, answer);
       return answer;
     };
     const leaves = leavesOf(planned);
@@ -130,6 +138,7 @@ export class TrialPlan implements MoveTrial {
       leaves,
       ...traits,
       fits,
+      obstacles,
       nearest,
       assumed: answer && assumed,
       updates,
@@ -194,16 +203,15 @@ async function planAsMoved(
   instance: ConfiguredInstance,
   history: InstanceHistory,
   { options }: PlanRun,
-): Promise<Omit<Answer, "ignored"> | undefined> {
+): Promise<{ readonly findings: InstanceFindings; readonly planned: ResourceInstanceChange } | undefined> {
   const diags = new DiagnosticList();
   const findings = await planManaged(instance, history, { ...options, refresh: false }, diags);
-  const change = changeIn(findings.effects);
-  const isKept = change?.action === "no-op" || change?.action === "update";
-  return isKept && !diags.hasErrors ? { findings, change } : undefined;
+  const planned = changeIn(findings.effects);
+  return planned === undefined || diags.hasErrors ? undefined : { findings, planned };
 }
 
-function changeIn(effects: readonly Effect[]): Change | undefined {
-  return effects.find((effect) => effect.kind === "change")?.change.change;
+function changeIn(effects: readonly Effect[]): ResourceInstanceChange | undefined {
+  return effects.find((effect) => effect.kind === "change")?.change;
 }
 
 /** What the provider would change weighs more than any difference that it ignores. */

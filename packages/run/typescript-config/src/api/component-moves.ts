@@ -27,5 +27,25 @@ export function movesOfComponent(
   const declared = index.calls.flatMap(({ prefix, members }) => (prefix === rename.to ? members : []));
   return [...declared, ...movedOn.map(({ from }) => from)]
     .filter((address) => !/^(?:data|ephemeral)\./.test(address))
-    .map((to) => ({ from: to.replace(`.${rename.to}`, `.${rename.from}`), to }));
+    .map((to) => ({ from: oldAddress(to, rename), to: byWayOfOuter(to, rename, others, index) }));
+}
+
+function oldAddress(address: string, { from, to }: ComponentRename): string {
+  return address.replace(`.${to}`, `.${from}`);
+}
+
+/** An address has only one source. If a component around this one is renamed too, a member goes where that move picks it up. */
+function byWayOfOuter(
+  member: string,
+  rename: ComponentRename,
+  others: readonly ComponentRename[],
+  index: ComponentIndex,
+): string {
+  const [outer] = others
+    .filter(({ to }) => to.length < rename.to.length && rename.to.startsWith(to))
+    .filter(({ to }) => index.calls.some(({ prefix, members }) => prefix === to && members.includes(member)))
+    .sort((a, b) => b.to.length - a.to.length);
+  return outer === undefined || oldAddress(member, outer) === oldAddress(member, rename)
+    ? member
+    : oldAddress(member, outer);
 }
