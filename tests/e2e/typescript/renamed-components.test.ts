@@ -112,7 +112,7 @@ it.each([
     "a member that also gets a count",
     'service("a", "t", () => password("key"))',
     'service("b", "t", () => password("key", { count: 1 }))',
-    "#   to   = random_password.b_key[0]",
+    "#   to   random_password.b_key[0]",
   ],
   [
     "components that nothing tells apart",

@@ -140,9 +140,9 @@ function obstacleNote(found: FoundMoves): readonly string[] {
     ...componentsThat("replaces", found).map(
       ({ from, to }) => `The component "${from}" may have been renamed to "${to}".`,
     ),
-    "These cannot move, because of an argument that forces a replacement:",
+    "These cannot move. After each is what would force its replacement:",
     ...abridge(lines, mostObstacles).map((line) => `  ${line}`),
-    "To keep an object, give that argument its old value, and run this again.",
+    "To keep an object, give such an argument its old value, and run this again.",
   ];
 }
 
