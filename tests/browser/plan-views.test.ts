@@ -254,7 +254,7 @@ describe.skipIf(!haveBrowser)("the HTML page (needs Chromium)", () => {
     const box = sandbox({
       "main.tf.ts": `import { component, resource } from "landform/config";
         const thing = (name) => resource("terraform_data", name, {});
-        component("api", () => [thing("a"), component("db", () => thing("disk")), thing("z")]);
+        component("api", () => [component("db", () => thing("disk")), thing("y"), thing("z")]);
         component("api_v2", () => thing("a"));
         thing("api_key");`,
     });
@@ -262,7 +262,7 @@ describe.skipIf(!haveBrowser)("the HTML page (needs Chromium)", () => {
     const { page, texts, errors } = await show("", (await box.run(["show", "-html", "saved"])).stdout);
     expect(await texts("#entries > * > code")).toEqual([
       "component.api",
-      "terraform_data.api_a",
+      "terraform_data.api_y",
       "terraform_data.api_z",
       "component.api > component.api_db",
       "terraform_data.api_db_disk",

@@ -70,7 +70,12 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
 /** Bring the changes of each component together, at the place of its first and so most destructive one. */
 function byComponent(changes: readonly PageChange[], depth = 0): readonly PageChange[] {
   const groups = groupBy(changes, ({ plan, components }) => components?.[depth] && `${plan} ${components[depth]}`);
-  return [...groups].flatMap(([key, group]) => (key === undefined ? group : byComponent(group, depth + 1)));
+  // A component's own changes come before those of the components inside it.
+  const keys = new Set([...(depth > 0 ? [undefined] : []), ...groups.keys()]);
+  return [...keys].flatMap((key) => {
+    const group = groups.get(key) ?? [];
+    return key === undefined ? group : byComponent(group, depth + 1);
+  });
 }
 
 /** An entry has the values of its own instance, where those of a group differ. */

@@ -60,7 +60,8 @@ nav { display: flex; flex-direction: column; min-height: 0; background: var(--pa
 .entry.consequence { left: 27px; border-left: 2px solid var(--line); }
 .entry.caused { margin-left: 14px; }
 .sources { position: absolute; left: 0; right: 0; height: 48px; padding: 22px 12px 0; border-top: 1px solid var(--line); color: var(--muted); font-size: 12px; }
-.component { position: absolute; left: 0; right: 0; height: 48px; padding: 20px 12px 0; border-top: 1px solid var(--line); background: var(--page); font-weight: 600; }
+.component { position: absolute; left: 0; right: 0; height: 48px; padding: 20px 12px 0; border-top: 1px solid var(--line); background: var(--page); }
+.component code { font-weight: 600; }
 .entry > *, .sources, .component { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .entry small { color: var(--muted); font-size: 12px; }
 .entry:hover, .entry[aria-selected="true"] { background: color-mix(in srgb, var(--accent) 10%, var(--panel)); }
