@@ -72,6 +72,11 @@ it("hides the key of an object that may exist, in its advice and in its record",
   expect(hideKeysInDiagnostic(lost("k3y"), project)).toEqual(lost("hidden"));
 });
 
+it.each(["lost-objects", "ineffective-update"])("hides the keys in the record of a warning of the kind %s", (kind) => {
+  const warning = (key) => ({ ...diagnostic(key), extra: { kind, addresses: [`a.b["${key}"]`] } });
+  expect(hideKeysInDiagnostic(warning("k3y"), project)).toEqual(warning("hidden"));
+});
+
 describe("a plan has hidden keys", () => {
   const moved = (from, to) => ({ previousAddress: instance("b", from), address: instance("b", to) });
   const planOf = (lists) => ({ changes: [], drift: [], deferred: [], ...lists });

@@ -4,7 +4,7 @@ import {
   formatAbsResourceInstance,
   type InstanceKey,
 } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticExtra } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import type { PlanDocument } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
@@ -56,15 +56,22 @@ function blockOf(address: AbsResourceInstance | AbsActionInstance): string {
 
 export function hideKeysInDiagnostic(diagnostic: Diagnostic, project: KeyedProject): Diagnostic {
   const { address, summary, detail, note, extra } = diagnostic;
-  const lost = extra?.kind === "lostObject" ? extra.object : undefined;
   return {
     ...diagnostic,
     ...(address && { address: hideKeys(address, project) }),
     summary: hideKeys(summary, project),
     detail: hideKeys(detail, project),
     ...(note && { note: hideKeys(note, project) }),
-    ...(lost && { extra: { kind: "lostObject", object: { ...lost, address: hideKeys(lost.address, project) } } }),
+    ...(extra && { extra: hideKeysInExtra(extra, project) }),
   };
+}
+
+function hideKeysInExtra(extra: DiagnosticExtra, project: KeyedProject): DiagnosticExtra {
+  if (extra.kind === "lostObject" && extra.object !== undefined)
+    return { ...extra, object: { ...extra.object, address: hideKeys(extra.object.address, project) } };
+  if (extra.kind === "lost-objects" || extra.kind === "ineffective-update")
+    return { ...extra, addresses: extra.addresses.map((address) => hideKeys(address, project)) };
+  return extra;
 }
 
 export function hasHiddenKeys({ changes, drift, deferred }: Plan, project: KeyedProject): boolean {
