@@ -67,6 +67,7 @@ export class ApplyView {
       this.#isTerminalTaken = false;
       stopWatching();
       stop();
+      this.#showUnfinished(progress);
     }
   }
 
@@ -113,6 +114,16 @@ export class ApplyView {
   /** A provisioner, a hook or a credentials helper may be asking for a password. */
   get #isHidden(): boolean {
     return this.#isTerminalTaken || this.#round?.progress.runsLocalCommand === true;
+  }
+
+  /** A second interrupt abandons the running changes, which have left no line yet. */
+  #showUnfinished({ running }: OperationProgress): void {
+    const lines = running
+      .filter(({ isChange }) => isChange)
+      .map(({ root, address, verb, since }) =>
+        timedLine(this.#now() - since, `${verb} ${inRootText(root, formatAbsResourceInstance(address))}`),
+      );
+    if (lines.length > 0) this.#screen.write(`\nThese changes had not ended:\n${lines.join("\n")}\n`);
   }
 
   #lines(progress: OperationProgress, finders: ComponentFinders): readonly string[] {

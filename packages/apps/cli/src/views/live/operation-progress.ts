@@ -12,6 +12,8 @@ export interface RunningCall {
   readonly address: AbsResourceInstance;
   readonly verb: string;
   readonly since: number;
+  /** Whether it creates, updates or destroys an object. */
+  readonly isChange: boolean;
 }
 
 /** What the events of one plan or apply, in any number of roots, say about its progress. */
@@ -64,16 +66,17 @@ export class OperationProgress {
     if (verb === undefined) return;
     const { address } = event;
     const key = [root, verb, formatAbsResourceInstance(address), "deposedKey" in event ? event.deposedKey : ""].join();
-    if (event.kind.endsWith("Start")) this.#running.set(key, { root, address, verb, since: this.#now() });
+    const isChange = event.kind === "applyStart" && event.action !== "read";
+    if (event.kind.endsWith("Start")) this.#running.set(key, { root, address, verb, since: this.#now(), isChange });
     else this.#running.delete(key);
     if (event.kind === "applyFailed") this.#failed++;
     if (event.kind === "refreshDone" && this.#kind === "plan") this.#done++;
     if (event.kind === "applyDone" && event.action !== "read") this.#done++;
   }
 
-  /** Forget what a root was doing. A read that has failed, for one, has no closing event. */
+  /** Forget what a root was reading, because a read that has failed has no closing event. */
   endRoot(root: string): void {
-    for (const [key, call] of this.#running) if (call.root === root) this.#running.delete(key);
+    for (const [key, call] of this.#running) if (call.root === root && !call.isChange) this.#running.delete(key);
     if (this.#wave?.root === root) this.#wave = undefined;
   }
 
