@@ -21,6 +21,14 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
   const server = useRunServer();
   const setVariable = ({ id }, attributes) => server.api("POST", `/workspaces/${id}/vars`, resource(attributes));
 
+  it("applies only the component that is the target", async () => {
+    const workspace = await server.workspace({ name: "components" });
+    const program = `import { component, resource } from "landform/config";
+      for (const key of ["api", "api_v2"]) component(key, () => resource("terraform_data", "table", {}));`;
+    await server.apply(workspace, { "main.tf.ts": program }, { "target-addrs": ["component.api"] });
+    expect((await server.state(workspace)).resources.map(({ name }) => name)).toEqual(["api_table"]);
+  });
+
   it("lists a workspace whose apply has lost an object, until that is restored", async () => {
     const [workspace, world] = [await server.workspace({ name: "lossy" }), sharedDirectory()];
     const headers = { Cookie: await server.signIn(server.token) };
