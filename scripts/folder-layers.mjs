@@ -67,7 +67,7 @@ export const folderLayers = {
       ["plan"],
       ["run-operation.ts", "remote"],
       ["draw-project.ts", "moves", "run", "test-runner"],
-      ["init", "views", "watch"],
+      ["coverage", "init", "views", "watch"],
       ["index.ts"],
     ],
   },

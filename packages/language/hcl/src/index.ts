@@ -51,10 +51,13 @@ export { type ExpressionProblem, expressionError } from "./evaluate/expression-e
 export { expressionValues } from "./evaluate/expression-values.js";
 export { functionSignature } from "./evaluate/function-signature.js";
 export { confidentialTexts } from "./evaluate/hide-quoted-secrets.js";
+export { recorderOf, unrecorded } from "./evaluate/recorder.js";
 export type {
   Dialect,
   FunctionTable,
   MissingFunction,
+  PartKind,
+  Recorder,
   ResolvedReference,
   Scope,
   ScopeReference,

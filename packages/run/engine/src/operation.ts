@@ -4,7 +4,7 @@ import type { InputValue, ModuleNode, ProviderConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, Log, SourceRange } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import type { Expression, Scope } from "@landform/hcl";
+import type { Expression, Recorder, Scope } from "@landform/hcl";
 import type { FunctionOptions } from "@landform/lang";
 import type { Action, InvocationEvent, Plan, PlanMode, VariablePlace, WaveEvent } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
@@ -40,6 +40,8 @@ export interface OperationContext {
   /** For the time stamp of a plan; the clock by default. */
   readonly now?: () => Date;
   readonly test?: TestSetting;
+  /** For the coverage of tests. Validation and cleanup tell it nothing. */
+  readonly recorder?: Recorder | undefined;
   readonly foreseeRead?: ForeseeRead;
   readonly otherStates?: OtherStates | undefined;
   /** Make Terraform's changes, with its exit code: additions only warn, unless the request asks for them. */
@@ -105,6 +107,8 @@ export interface TestSetting {
   readonly mocks: Mocks;
   /** The outputs of an overridden module instance. */
   readonly outputsOf: (instance: ModuleInstance) => ReadonlyMap<string, Value> | undefined;
+  /** Whether all instances of a module are overridden. Its variables and some local values are evaluated all the same. */
+  readonly isOverridden: (module: ModuleNode) => boolean;
   /** The scope for a provider configuration declared in the test file. */
   readonly providerScope: (config: ProviderConfig) => Scope | undefined;
   readonly graphs: SharedGraphs;

@@ -3,12 +3,20 @@ import type { TestRun } from "@landform/config";
 import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { replaceFile } from "@landform/installer";
-import { defaultTestDirectory, loadTests, type Project, SchemaCatalog, testProject } from "@landform/project";
+import {
+  defaultTestDirectory,
+  loadTests,
+  type Project,
+  type ProjectTests,
+  SchemaCatalog,
+  testProject,
+} from "@landform/project";
 import { withSlashes } from "@landform/system";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
+import type { TestCoverage } from "../operations/measure-tests.js";
 import { loadProject } from "../session.js";
 import { junitReport } from "../views/junit-report.js";
 import { report } from "../views/report.js";
@@ -18,6 +26,8 @@ import { withDifferences } from "../with-differences.js";
 import { withJsonLog } from "../with-json-log.js";
 
 const flags = {
+  coverage: flag.bool(),
+  "coverage-report": flag.string(),
   filter: flag.list(),
   json: flag.bool(),
   "junit-xml": flag.string(),
@@ -38,6 +48,11 @@ export const test: Command = withDifferences({
       "Runs the *.tftest.hcl files in the current directory and the test directory. Each run block plans or applies the configuration and checks its assertions. Everything that the tests create is destroyed afterwards.",
     ],
     options: [
+      { flag: "-coverage", text: "Show how much of each directory the runs reached, and what they missed." },
+      {
+        flag: "-coverage-report=FILE",
+        text: "Also write the coverage to this file: as Cobertura if the name ends in .xml, otherwise as LCOV.",
+      },
       { flag: "-filter=FILE", text: "Run only this test file. Can be repeated." },
       { flag: "-json", text: "Print machine-readable output, one JSON object per line." },
       { flag: "-junit-xml=FILE", text: "Also write the results to this file as JUnit XML." },
@@ -96,6 +111,8 @@ async function runTests(
     report(context, [nothingFiltered]);
   if (hasFeature(context.dialect, "unknownFilterWarning"))
     report(context, values.filter.filter((name) => !loaded.files.has(withSlashes(name))).map(unknownTestFile));
+  const coverage = await startCoverage(context, project, { ...loaded, files }, values);
+  if (coverage === "refused") return 1;
   const interrupts = watchInterrupts(context);
   const projectOf = (run: TestRun) => ({ ...project, root: loaded.modules.get(run) ?? project.root });
   let isRefused = false;
@@ -119,6 +136,7 @@ async function runTests(
         ...(values.parallelism > 0 && { parallelism: values.parallelism }),
         ...(values["run-parallelism"] > 0 && { runParallelism: values["run-parallelism"] }),
         verbose: values.verbose,
+        recorder: coverage?.recorder,
         originalDirectory: context.originalDirectory,
         stop: interrupts.graceful,
         signal: interrupts.forced,
@@ -138,15 +156,29 @@ async function runTests(
     report(context, diagnostics, { sources: lookup });
     if (result === undefined || hasErrors(diagnostics)) return 1;
     view.conclude(result);
+    const isCoverageLost = (await coverage?.conclude()) === false;
     if (values["junit-xml"] !== "") {
       const stop = { isInterrupted: interrupts.graceful.aborted, productName: context.dialect.productName };
       const problem = await saveReport(values["junit-xml"], junit.text(result.files, stop));
       if (problem !== undefined && report(context, [problem])) return 1;
     }
+    if (isCoverageLost) return 1;
     return result.status === "fail" || result.status === "error" || interrupts.graceful.aborted || isRefused ? 1 : 0;
   } finally {
     interrupts.dispose();
   }
+}
+
+async function startCoverage(
+  context: CommandContext,
+  project: Project,
+  tests: Omit<ProjectTests, "lookup">,
+  values: Flags,
+): Promise<TestCoverage | "refused" | undefined> {
+  const reportFile = values["coverage-report"] === "" ? undefined : values["coverage-report"];
+  if (!values.coverage && reportFile === undefined) return undefined;
+  const { measureTests } = await import("../operations/measure-tests.js");
+  return measureTests(context, project, tests, reportFile);
 }
 
 function unknownTestFile(name: string): Diagnostic {

@@ -2,6 +2,7 @@ import { dynamicUnknown, type Marks, noMarks, objectValue, type Value } from "@l
 import { type DiagnosticSink, formatCount, limits, quoted } from "@landform/diagnostics";
 import { elementsOfCollection } from "../evaluate/elements.js";
 import { scopeWith } from "../evaluate/evaluate-scoped.js";
+import { recorderOf, unrecorded } from "../evaluate/recorder.js";
 import type { Scope } from "../evaluate/scope.js";
 import type { Attribute, Block, BlockRule, Body, BodyContent, BodySchema, ExpandedBody } from "../syntax/body.js";
 import { contentOf, justAttributes, type PartialContent, partialContentOf } from "./content.js";
@@ -126,7 +127,8 @@ function expandBlock(body: ExpandedBody, block: Block, rule: BlockRule, diags: D
   if (dynamic === undefined) return [];
   const { forEach } = dynamic;
   if (forEach.kind !== "known") {
-    return iterate(body, block, dynamic, dynamicUnknown, dynamicUnknown, diags).map((made) =>
+    const idle = { ...body, scope: unrecorded(body.scope) };
+    return iterate(idle, block, dynamic, dynamicUnknown, dynamicUnknown, diags).map((made) =>
       withBody(made, unknownBody(made.body, forEach.marks)),
     );
   }
@@ -138,6 +140,7 @@ function expandBlock(body: ExpandedBody, block: Block, rule: BlockRule, diags: D
     body.expansion.refusedIn = diags;
     return [];
   }
+  if (values.length > 0) recorderOf(body.scope)?.reach("dynamic", block.body.range);
   const repeated = { ...body, copies };
   return values.flatMap((value, index) => iterate(repeated, block, dynamic, keyAt(index), value, diags));
 }

@@ -20,6 +20,7 @@ import { describeTypeMismatch } from "./describe-type-mismatch.js";
 import { evaluateNode } from "./evaluate.js";
 import { droppingSink, type EvaluationSink, HeldDiagnostics } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
+import { recorderOf, unrecorded } from "./recorder.js";
 import type { Scope } from "./scope.js";
 
 /**
@@ -37,8 +38,20 @@ export function evaluateConditional(
   const held = new HeldDiagnostics();
   const condition = evaluateNode(expression.condition, scope, held);
   const taken = resultTaken(condition);
-  const whenTrue = evaluateNode(expression.whenTrue, scope, taken === true ? held : droppingSink());
-  const whenFalse = evaluateNode(expression.whenFalse, scope, taken === false ? held : droppingSink());
+  const recorder = recorderOf(scope);
+  if (taken === true) recorder?.reach("true_side", expression.whenTrue.range);
+  if (taken === false) recorder?.reach("false_side", expression.whenFalse.range);
+  const idle = recorder === undefined ? scope : unrecorded(scope);
+  const whenTrue = evaluateNode(
+    expression.whenTrue,
+    taken === true ? scope : idle,
+    taken === true ? held : droppingSink(),
+  );
+  const whenFalse = evaluateNode(
+    expression.whenFalse,
+    taken === false ? scope : idle,
+    taken === false ? held : droppingSink(),
+  );
 
   const type = commonType(whenTrue, whenFalse);
   if (type === undefined) {

@@ -28,6 +28,7 @@ import type { EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
 import { isConfidential, secretPlaceholder, sinkForElements } from "./hide-quoted-secrets.js";
 import { resultsPerElement } from "./nested-loops.js";
+import { recorderOf, unrecorded } from "./recorder.js";
 import type { Scope } from "./scope.js";
 
 /** What the elements met so far mean for the result as a whole. */
@@ -62,8 +63,9 @@ export function evaluateFor(expression: ForExpression, scope: Scope | undefined,
   if (collection.kind !== "known") return withMarks(dynamicUnknown, unionMarks(loop.marks, conditionMarks));
   const elements = elementsOfCollection(collection);
   const { length } = elements.values;
-  if (length >= shortestPredicted) checkSize(length * resultsPerElement(expression, scope));
+  if (length >= shortestPredicted) checkSize(length * resultsPerElement(expression, unrecorded(scope)));
   const result = expression.key === undefined ? toTuple(loop, elements) : toObject(loop, elements, expression.key);
+  if (loop.size > 0) recorderOf(scope)?.reach("for", expression.range);
   if (!loop.complete) return withMarks(dynamicUnknown, loop.marks);
   return withMarks(hasUnmarkedSecrets(collection) ? withoutIngredients(result) : result, loop.marks);
 }
@@ -99,7 +101,7 @@ function isIterable(collection: Value, loop: Loop): boolean {
 function tryCondition(loop: Loop): Marks | undefined {
   const { condition } = loop.expression;
   if (condition === undefined) return noMarks;
-  const scope = elementScope(loop, dynamicUnknown, dynamicUnknown);
+  const scope = unrecorded(elementScope(loop, dynamicUnknown, dynamicUnknown));
   const errorsBefore = loop.diags.errorCount;
   const value = evaluateNode(condition, scope, loop.diags);
   if (value.kind === "null") {

@@ -17,6 +17,7 @@ import { evaluateNode } from "./evaluate.js";
 import { type EvaluationSink, HeldDiagnostics, notingSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
 import { type BinaryOperation, binaryOperations, type OperationFailure, unaryOperations } from "./operations.js";
+import { unrecorded } from "./recorder.js";
 import type { Scope } from "./scope.js";
 import { dialectOf } from "./scope-lookup.js";
 
@@ -138,7 +139,8 @@ function evaluateLogicChain(expression: BinaryExpression, scope: Scope | undefin
   let left = evaluateNode(spine[0]?.left ?? expression.left, scope, leftDiags);
   for (const binary of spine) {
     const rightDiags = new HeldDiagnostics();
-    const right = evaluateNode(binary.right, scope, rightDiags);
+    const isNeeded = left.kind === "known" && !wouldShortCircuit(binary.operator, left);
+    const right = evaluateNode(binary.right, isNeeded ? scope : unrecorded(scope), rightDiags);
     const result = new HeldDiagnostics();
     left = operateLogic(binary, left, leftDiags, right, rightDiags, scope, result);
     leftDiags = result;

@@ -20,8 +20,22 @@ export interface Scope {
   readonly functions?: FunctionTable;
   /** Selects the rules and messages. Inherited from the parent scope; defaults to `tofu`. */
   readonly dialect?: Dialect;
+  /** Inherited from the parent scope, unless it is `false`. */
+  readonly recorder?: Recorder | false;
   readonly parent?: Scope;
 }
+
+/** Learns which parts of the code were reached. It gets no values, and may be told of a part many times. */
+export interface Recorder {
+  readonly reach: (kind: PartKind, range: SourceRange) => void;
+}
+
+export type PartKind =
+  // The chosen side of a conditional, a `for` that has produced an element, and the body of such a `dynamic` block.
+  | ("true_side" | "false_side" | "for" | "dynamic")
+  // The engine tells of these: the header of a block that has an instance, and the condition of a rule that has failed.
+  | ("resource" | "data" | "ephemeral" | "module")
+  | ("validation" | "precondition" | "postcondition" | "assert");
 
 /** A single variable binding, which is cheaper than a map in long loops. */
 export interface NamedElement {

@@ -35,14 +35,16 @@ export class LiveModules {
     return false;
   }
 
-  expand(parent: LiveModule, callName: string, repetition: Repetition): void {
+  /** Returns the new instances, but for those with given outputs. */
+  expand(parent: LiveModule, callName: string, repetition: Repetition): readonly LiveModule[] {
     const node = parent.node.children.get(callName);
-    if (node === undefined) return;
+    if (node === undefined) return [];
     const { instances } = parent.expandCall(callName, node, repetition);
     const evaluated = [...instances.values()].filter((instance) => !this.#takeGivenOutputs(instance));
     const known = this.#instances.get(node);
     if (known === undefined) this.#instances.set(node, evaluated);
     else known.push(...evaluated);
+    return evaluated;
   }
 
   /** Drop all instances of a module call, so that it can be expanded again. */

@@ -1,7 +1,7 @@
 import type { Resource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { languageOf } from "@landform/dialect";
-import type { FunctionTable, Scope } from "@landform/hcl";
+import type { FunctionTable, Recorder, Scope } from "@landform/hcl";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { Schemas } from "../providers/schemas.js";
 import { type ChecksFirst, checksFirst } from "./check-first.js";
@@ -35,16 +35,19 @@ export interface ReferenceContext {
 
 const nowhereSpecial: ReferenceContext = {};
 
-/** With `schemas`, references are checked before evaluation. */
+/** With `schemas`, references are checked before evaluation. That is for validation, which has no recorder. */
 export function createScopes(
   context: NameContext,
   functions: FunctionTable,
   providerFunctions: ProviderFunctions,
+  recorderIn: (module: LiveModule) => Recorder | undefined,
   schemas?: Schemas,
 ): Scopes {
   const moduleScopes = new WeakMap<LiveModule, ModuleScope>();
   const functionScope: Scope = { functions, dialect: languageOf(context.dialect) };
-  const withChecks = (scope: Scope, module: LiveModule, { self, checkName }: ReferenceContext): ModuleScope => {
+  const completed = (scope: Scope, module: LiveModule, { self, checkName }: ReferenceContext): ModuleScope => {
+    const recorder = recorderIn(module);
+    if (recorder !== undefined) return { ...scope, recorder };
     if (schemas === undefined) return scope;
     const { dialect } = context;
     const check = {
@@ -65,7 +68,7 @@ export function createScopes(
       resolve: (reference, diags) => resolveName(context, module, reference, diags),
       parent: functions === undefined ? functionScope : { functions, parent: functionScope },
     };
-    const checked = withChecks(scope, module, nowhereSpecial);
+    const checked = completed(scope, module, nowhereSpecial);
     moduleScopes.set(module, checked);
     return checked;
   };
@@ -81,7 +84,7 @@ export function createScopes(
             : resolveInstanceName(data, self?.value, reference, diags),
         parent,
       };
-      return withChecks(scope, module, place);
+      return completed(scope, module, place);
     },
   };
 }

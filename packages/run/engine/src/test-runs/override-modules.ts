@@ -31,11 +31,10 @@ export function withOverriddenModules(
   overrides: readonly OverrideModule[],
   dialect: Dialect,
 ): ModuleNode {
-  const isExact = hasFeature(dialect, "overridesNameModuleInstances");
-  const whole = overrides.filter(({ target }) => !hasKey(target) && !(isExact && isInRepeatedModule(root, target)));
+  const whole = wholeOverrides(root, overrides, dialect);
   if (whole.length === 0) return root;
   const rewrite = (node: ModuleNode): ModuleNode => {
-    const override = whole.find(({ target }) => formatModuleInstance(target) === formatModule(node.path));
+    const override = overrideOf(node, whole);
     if (override !== undefined)
       return { ...node, module: reduced(node.module, override, dialect), children: new Map() };
     return { ...node, children: new Map(Array.from(node.children, ([name, child]) => [name, rewrite(child)])) };
@@ -46,6 +45,20 @@ export function withOverriddenModules(
     whole.some(({ target }) => target.every(({ name }, index) => path[index] === name));
   const imports = root.module.imports.filter(({ target }) => !isOverridden(target.module));
   return { ...config, module: { ...config.module, imports } };
+}
+
+/** The overrides that stand for all instances of their module. */
+export function wholeOverrides(
+  root: ModuleNode,
+  overrides: readonly OverrideModule[],
+  dialect: Dialect,
+): readonly OverrideModule[] {
+  const isExact = hasFeature(dialect, "overridesNameModuleInstances");
+  return overrides.filter(({ target }) => !hasKey(target) && !(isExact && isInRepeatedModule(root, target)));
+}
+
+export function overrideOf({ path }: ModuleNode, whole: readonly OverrideModule[]): OverrideModule | undefined {
+  return whole.find(({ target }) => formatModuleInstance(target) === formatModule(path));
 }
 
 function isInRepeatedModule(node: ModuleNode | undefined, [step, ...inner]: ModuleInstance): boolean {

@@ -182,7 +182,11 @@ export async function destroyTested(
   const diags = new DiagnosticList();
   const { config, dialect } = (await withOwnConfig(input, diags)).context;
   const destroyable = hasFeature(dialect, "testCleanupIgnoresPreventDestroy") ? withoutPreventDestroy(config) : config;
-  const prepared = prepare({ ...input, context: { ...input.context, config: destroyable } }, diags);
+  // This plan has none of the run's targets, so what it evaluates was not tested.
+  const prepared = prepare(
+    { ...input, context: { ...input.context, config: destroyable, recorder: undefined } },
+    diags,
+  );
   if (prepared === undefined) return { state: input.state, diagnostics: diags.items };
   const { context, variables } = prepared;
   // The run has told its warnings already.

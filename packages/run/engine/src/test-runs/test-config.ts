@@ -27,7 +27,7 @@ import { errorAt, warningAt } from "../diagnostics.js";
 import type { TestSetting } from "../operation.js";
 import { Mocks } from "../providers/mocks/mocks.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
-import { outputsGivenTo, withOverriddenModules } from "./override-modules.js";
+import { outputsGivenTo, overrideOf, wholeOverrides, withOverriddenModules } from "./override-modules.js";
 import { providersByName } from "./provider-names.js";
 import type { RunConfig, SharedWork } from "./shared-work.js";
 
@@ -84,9 +84,11 @@ export function testConfig(
     if (provider === undefined) continue;
     mocks.set(formatAbsProviderConfig({ module: [], provider, ...(alias !== undefined && { alias }) }), mock);
   }
+  const whole = wholeOverrides(root, modules, dialect);
   const setting: TestSetting = {
     mocks: new Mocks(run.name, resources, mocks, dialect),
     outputsOf: (instance) => outputsGivenTo(instance, modules),
+    isOverridden: (module) => overrideOf(module, whole) !== undefined,
     providerScope: (provider) => (ownProviders.has(provider) ? scope : undefined),
     graphs: shared.graphs,
     validations: [...ownProviders].some(hasReferences) ? undefined : shared.validations,

@@ -42,14 +42,21 @@ export function createRun(input: RunInput): Run {
     isValidation,
   });
   const limiter = new Limiter(context.parallelism);
+  // Validation enters blocks that have no instance.
+  const recorder = isValidation ? undefined : context.recorder;
+  const recorderIn: Run["recorderIn"] = ({ node }) =>
+    recorder && (context.test?.isOverridden(node) ? undefined : recorder);
   const scopesFor = (functions: FunctionTable): Scopes =>
     createScopes(
       { dialect, workspace, directories, isApply, isValidation },
       functions,
       providerFunctions,
+      recorderIn,
       isValidation ? schemas : undefined,
     );
-  const { functionResults, constants, ...unchecked } = input;
+  const { functionResults, constants: found, ...unchecked } = input;
+  // A value that validation has kept would never be evaluated before the recorder.
+  const constants = recorder === undefined ? found : undefined;
   const functions = functionsFor(context, input);
   const scopes = scopesFor(functions);
   const tracked = constants && functionsFor(context, { ...input, onFileCall: (call) => constants.noteFileCall(call) });
@@ -60,6 +67,7 @@ export function createRun(input: RunInput): Run {
     variables,
     rules: input.rules ?? [],
     constants,
+    recorderIn,
     modules: new LiveModules(context.config, context.test?.outputsOf),
     functions,
     scopes,

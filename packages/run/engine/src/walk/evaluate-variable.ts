@@ -10,6 +10,7 @@ import {
 import { conceal, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
+import { unrecorded } from "@landform/hcl";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
@@ -100,12 +101,15 @@ function isOfTest(given: InputValue | undefined, dialect: Dialect): boolean {
 /** What the module call gives; evaluated where the call stands. */
 function argument(
   { input }: VariableVertex,
-  { parent, callData }: LiveModule,
+  module: LiveModule,
   run: Run,
   diags: DiagnosticList,
 ): InputValue | undefined {
+  const { parent, callData } = module;
   if (parent === undefined || input === undefined) return undefined;
-  const value = evaluateValue(input, run.scopes.in(parent, callData), diags, "named");
+  const scope = run.scopes.in(parent, callData);
+  // Nothing uses the arguments of an overridden module.
+  const value = evaluateValue(input, run.recorderIn(module) ? scope : unrecorded(scope), diags, "named");
   return value && { value, source: "call", range: input.range };
 }
 

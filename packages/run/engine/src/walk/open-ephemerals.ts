@@ -35,6 +35,7 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
     const data = repetition && instanceData(repetition, key);
     const address = { module: module.address, resource: vertex.address.resource, key };
     if (options.isSelected?.(address) === false) return nothingFound;
+    run.recorderIn(module)?.reach("ephemeral", vertex.config.range);
     const name = formatAbsResourceInstance(address);
     const scope = run.scopes.in(module, data);
     const management = { kind: "declared", config: vertex.config, module, data: data ?? noInstanceData } as const;

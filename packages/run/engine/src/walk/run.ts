@@ -1,8 +1,9 @@
 import type { Resource } from "@landform/addrs";
 import type { Limiter } from "@landform/dag";
-import type { FunctionTable } from "@landform/hcl";
+import type { FunctionTable, Recorder } from "@landform/hcl";
 import type { LifecycleRule } from "@landform/plan";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
+import type { LiveModule } from "../evaluate/live-module.js";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { Scopes } from "../evaluate/module-scope.js";
 import type { InputValues, OperationContext } from "../operation.js";
@@ -27,6 +28,8 @@ export interface Run {
   readonly providerFunctions: ProviderFunctions;
   /** None: functions that give something else each time are called. */
   readonly constants: ConstantLocals | undefined;
+  /** None unless the coverage of tests is measured, and none in validation or in an overridden module. */
+  readonly recorderIn: (module: LiveModule) => Recorder | undefined;
   /** For provider operations. */
   readonly limiter: Limiter;
   /** For the operations on the objects of a resource, within `limiter`. */

@@ -110,7 +110,9 @@ export function recordValue(effect: Effect, run: Run): boolean {
       effect.module.setValue(effect.of, effect.name, effect.value);
       return true;
     case "moduleExpanded":
-      run.modules.expand(effect.module, effect.call, effect.repetition);
+      for (const instance of run.modules.expand(effect.module, effect.call, effect.repetition)) {
+        if (instance.node.call !== undefined) run.recorderIn(instance)?.reach("module", instance.node.call.range);
+      }
       return true;
     case "resourceExpanded":
       effect.module.setResource(effect.resource, new LiveResource(effect.repetition, effect.type));

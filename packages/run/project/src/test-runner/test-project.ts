@@ -4,7 +4,7 @@ import { checkTestProviders, type ModuleNode, type TestFile, type TestRun } from
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
-import { sourceLookup } from "@landform/hcl";
+import { type Recorder, sourceLookup } from "@landform/hcl";
 import { joinablePath, type ProcessEnvironment } from "@landform/system";
 import { collectInputs } from "../inputs/collect-inputs.js";
 import { landformSwitch } from "../landform-switch.js";
@@ -24,6 +24,8 @@ export interface ProjectTests {
   readonly modules: ReadonlyMap<TestRun, ModuleNode>;
   /** For rendering diagnostics about the project and its tests. */
   readonly lookup: SourceLookup;
+  /** The files of `lookup`. */
+  readonly sources: Project["sources"];
   readonly directory: string;
 }
 
@@ -37,7 +39,8 @@ export async function loadTests(
   const { dialect, directory } = project;
   const diags = new DiagnosticList();
   if (hasFeature(dialect, "localTestDirectory") && !isLocal(testDirectory)) {
-    const value = { files: new Map(), modules: new Map(), lookup: sourceLookup(project.sources), directory };
+    const { sources } = project;
+    const value = { files: new Map(), modules: new Map(), sources, lookup: sourceLookup(sources), directory };
     return { value, diagnostics: [foreignTestDirectory] };
   }
   const loaded = await readTestFiles(project, testDirectory);
@@ -52,7 +55,7 @@ export async function loadTests(
     modules.set(run, module.root);
     for (const [name, text] of module.sources) sources.set(name, text);
   }
-  const value = { files, modules, lookup: sourceLookup(sources), directory: testDirectory };
+  const value = { files, modules, sources, lookup: sourceLookup(sources), directory: testDirectory };
   return { value, diagnostics: diags.items };
 }
 
@@ -77,6 +80,8 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
   readonly runParallelism?: number;
   /** Failed assertions show both operands and the referenced values besides their difference. */
   readonly verbose?: boolean | undefined;
+  /** Learns what the runs reach. */
+  readonly recorder?: Recorder | undefined;
   readonly onEvent?: (event: TestEvent) => void;
 }
 
@@ -84,7 +89,7 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
 export async function testProject(
   project: Project,
   { files, modules, directory: testDirectory }: Pick<ProjectTests, "files" | "modules" | "directory">,
-  { env, variables, stop, onEvent, runParallelism, verbose, ...options }: TestOptions,
+  { env, variables, stop, onEvent, runParallelism, verbose, recorder, ...options }: TestOptions,
 ): Promise<WithDiagnostics<TestSuiteResult | undefined>> {
   const notInstalled = await validationProblems(project);
   if (notInstalled.length > 0) return { value: undefined, diagnostics: notInstalled };
@@ -101,7 +106,7 @@ export async function testProject(
   const givenTo = (name: string) =>
     isEverywhere || name.startsWith(`${cleanPath(joinablePath(testDirectory))}/`) ? inBoth : own.value;
   let saving = Promise.resolve<readonly Diagnostic[]>([]);
-  const context = { ...operationContext(project, options), exact: await landformSwitch(project, "exact") };
+  const context = { ...operationContext(project, options), recorder, exact: await landformSwitch(project, "exact") };
   const run = (): Promise<TestSuiteResult> =>
     test(context, {
       files,

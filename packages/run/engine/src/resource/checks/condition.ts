@@ -12,7 +12,7 @@ import {
 } from "@landform/cty";
 import { type CheckedKind, DiagnosticList, type DiagnosticSink, type Severity } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { type Expression, evaluate, expressionError, type Scope } from "@landform/hcl";
+import { type Expression, evaluate, expressionError, recorderOf, type Scope } from "@landform/hcl";
 import type { CheckStatus } from "@landform/state";
 import { comparedIn, valueError, valueWarning } from "../../diagnostics.js";
 import { reportDeprecated } from "../../evaluate/deprecation.js";
@@ -76,6 +76,7 @@ export function checkCondition(
   }
   if (converted.kind !== "known" || asBool(converted))
     return { status: converted.kind === "known" ? "pass" : "unknown" };
+  recorderOf(scope)?.reach(rule.kind, rule.condition.range);
   const failure = {
     severity: context.severity,
     summary: `${words} failed`,

@@ -8,7 +8,7 @@ import {
   type SourceRange,
 } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
-import { type Expression, expressionError, type Scope } from "@landform/hcl";
+import { type Expression, expressionError, recorderOf, type Scope } from "@landform/hcl";
 import { comparedIn, valueError } from "../../diagnostics.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
 import type { CheckedObject } from "../findings.js";
@@ -44,7 +44,9 @@ export function checkValidations(
   for (const rule of referencesAreFine ? validations : []) {
     if (!hasFeature(dialect, "validationReferencesFirst")) moduleScope.checks?.expressions(expressionsOf(rule), found);
     if (!hasFeature(dialect, "validationReferencesFirst") && found.hasErrors) break;
-    results.push(validate(rule, variable, scope, dialect, found));
+    const result = validate(rule, variable, scope, dialect, found);
+    if (result.status === "fail") recorderOf(scope)?.reach(rule.kind, rule.condition.range);
+    results.push(result);
   }
   found.addTo(diags);
   return {

@@ -71,6 +71,10 @@ async function planInstance(planning: BlockPlanning, place: InstanceContext): Pr
   const { module, repetition, key } = place;
   const address: AbsResourceInstance = { module: module.address, resource: vertex.address.resource, key };
   if (!run.isSelected(vertex.address, address)) return leftAlone(planning, place);
+  const { mode, range } = vertex.config;
+  // A refresh does not plan the instances that a resource declares.
+  if (mode === "data" || !run.options.refreshOnly)
+    run.recorderIn(module)?.reach(mode === "data" ? mode : "resource", range);
   const diags = new DiagnosticList();
   const data = instanceData(repetition, key);
   const management = { kind: "declared", config: vertex.config, module, data } as const;
