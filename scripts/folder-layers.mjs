@@ -67,7 +67,7 @@ export const folderLayers = {
       ["plan"],
       ["run-operation.ts", "remote"],
       ["draw-project.ts", "moves", "run", "test-runner"],
-      ["coverage", "init", "views", "watch"],
+      ["init", "test-coverage", "views", "watch"],
       ["index.ts"],
     ],
   },

@@ -8,7 +8,7 @@ import {
   coberturaReport,
   lcovReport,
   measureCoverage,
-} from "@landform/project/coverage";
+} from "@landform/project/test-coverage";
 import { checkWritable, findGitTop, isWithin, replaceFile, withSlashes } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { report } from "../views/report.js";

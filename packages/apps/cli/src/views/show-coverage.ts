@@ -1,6 +1,6 @@
 import { escapeControls } from "@landform/diagnostics";
 import type { LogLine } from "@landform/json-output";
-import { type Coverage, type CoveredPart, countParts, type PartCount, partsBy } from "@landform/project/coverage";
+import { type Coverage, type CoveredPart, countParts, type PartCount, partsBy } from "@landform/project/test-coverage";
 import { showsText } from "./output-mode.js";
 import type { ViewContext } from "./view-context.js";
 
