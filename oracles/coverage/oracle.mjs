@@ -6,6 +6,9 @@
 // real, and cut off the network. Needs a build, and Terraform 1.15 in LANDFORM_TERRAFORM_1_15 or on the PATH.
 // TF_CLI_CONFIG_FILE can name a provider mirror. LANDFORM names another `bin/landform`.
 //
+// Planting misjudges two places. Terraform drops an error left of `&&` or `||` if the right side decides, and reports one
+// in the filter of a `for` that has no elements.
+//
 // The recorded result is of these repositories on GitHub:
 //   appvia/terraform-azurerm-naming at 434be06
 //   drape-io/terraform-null-context at d1d684d
