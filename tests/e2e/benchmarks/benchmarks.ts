@@ -57,6 +57,7 @@ const commands: readonly Benchmark[] = [
     needs: ["GNU time", "script"],
     prints: /ratio \d/,
   },
+  { script: "test-coverage.mjs", options: "--blocks=2 --elements=2 --runs=1", prints: /a long loop.*-coverage: \d/s },
   { script: "typescript.mjs", options: "2 1", prints: /TypeScript, written out\W+\d/ },
   {
     script: "yaml-summary.mjs",

@@ -97,6 +97,17 @@ describe("-watch", () => {
     expect(await watch.interrupt()).toBe(0);
   });
 
+  it("measures the coverage anew in each round", async () => {
+    const test = (on: boolean) => ({ "a.tftest.hcl": `run "one" {\n  variables { on = ${on} }\n}\n` });
+    const box = sandbox({ "main.tf": 'variable "on" {}\noutput "o" { value = var.on ? 1 : 2 }\n', ...test(true) });
+    const watch = start(box, ["test", "-watch", "-coverage-report=lcov.info"]);
+    expect(await watch.next()).toContain("the false side was never chosen");
+    box.write(test(false));
+    expect(await watch.next()).toContain("the true side was never chosen");
+    expect(box.read("lcov.info")).toContain("BRDA:2,0,0,0\nBRDA:2,0,1,1\n");
+    expect(await watch.interrupt()).toBe(0);
+  });
+
   it("runs a test file that is added in a new directory", async () => {
     const box = sandbox(web("1"));
     const watch = start(box, ["test", "-watch"]);

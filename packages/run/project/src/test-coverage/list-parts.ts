@@ -5,6 +5,7 @@ import {
   type Body,
   type Expression,
   type FunctionCallExpression,
+  GeneratedRange,
   isScriptFile,
   type PartKind,
   walkExpressions,
@@ -54,7 +55,9 @@ export function listParts(module: Module): ModuleParts {
     list.addCode([action.count, action.forEach, action.body], at(formatAction(action)));
   for (const { forEach, id, identity } of module.imports) list.addCode([forEach, id, identity], at("import"));
   // The ranges of what TypeScript declares are not those of its parts.
-  const parts = list.parts.filter(({ recorded }) => !isScriptFile(recorded.filename));
+  const parts = list.parts.filter(
+    ({ recorded }) => !(recorded instanceof GeneratedRange || isScriptFile(recorded.filename)),
+  );
   return { parts, templateCalls: list.templateCalls };
 }
 

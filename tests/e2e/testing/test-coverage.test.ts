@@ -1,0 +1,131 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const main = `variable "password" {
+  default   = ""
+  sensitive = true
+}
+resource "terraform_data" "app" {
+  input = var.password == "" ? "open" : "closed"
+}
+resource "terraform_data" "backup" {
+  count = 0
+  input = [for zone in ["a"] : zone]
+}
+`;
+const files = {
+  "main.tf": main,
+  "tests/closed.tftest.hcl": 'run "closed" {\n  variables { password = "hunter2" }\n}\n',
+  "tests/open.tftest.hcl": 'run "open" {}\n',
+};
+const below = (directory: string) =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${directory}/${name}`, text]));
+const onlyClosed = "-filter=tests/closed.tftest.hcl";
+
+describe("test -coverage", () => {
+  it.each(["terraform", "tofu"] as const)("adds the outermost misses to the output of %s", async (dialect) => {
+    const box = sandbox(files);
+    const plain = await box.run(["test", "-no-color"], { dialect });
+    const measured = await box.run(["test", "-no-color", "-coverage"], { dialect });
+    expect(measured).toEqual({
+      ...plain,
+      stdout: `${plain.stdout}
+Coverage: 3 of 5 parts reached (60%)
+  .: 3 of 5 parts reached (60%)
+    main.tf:8:1: terraform_data.backup had no instance
+`,
+    });
+  });
+
+  it("keeps the exit code of failed tests, and still writes the report", async () => {
+    const failing =
+      'run "r" {\n  assert {\n    condition = terraform_data.app.input == ""\n    error_message = "No."\n  }\n}\n';
+    const box = sandbox({ "main.tf": main, "a.tftest.hcl": failing });
+    const { code, stdout } = await box.run(["test", "-coverage-report=new/lcov.info"]);
+    expect([code, stdout]).toEqual([1, expect.stringContaining("Coverage: 2 of 5")]);
+    expect(box.read("new/lcov.info")).toContain("BRH:2\n");
+  });
+
+  it("is one further JSON message, without values", async () => {
+    const box = sandbox(files);
+    const messages = async (...flags: string[]) =>
+      (await box.run(["test", "-json", onlyClosed, ...flags])).stdout
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line));
+    const [plain, measured] = [await messages(), await messages("-coverage")];
+    expect(measured.map(({ type }) => type)).toEqual([...plain.map(({ type }) => type), "test_coverage"]);
+    const { parts, ...figures } = measured.at(-1).test_coverage;
+    const counts = { reached: 2, total: 5 };
+    expect(figures).toEqual({
+      format_version: "1.0",
+      ...counts,
+      directories: [{ directory: ".", ...counts }],
+      not_measured: [],
+    });
+    const byte = main.indexOf('"open"');
+    expect(parts[1]).toEqual({
+      kind: "true_side",
+      address: "terraform_data.app",
+      range: {
+        filename: "main.tf",
+        start: { line: 6, column: 32, byte },
+        end: { line: 6, column: 38, byte: byte + 6 },
+      },
+      reached: false,
+      outermost_miss: true,
+    });
+    expect(JSON.stringify(measured.at(-1))).not.toMatch(/hunter2|open|closed/);
+  });
+
+  it("writes LCOV with the paths of the repository", async () => {
+    const box = sandbox({ ".git/HEAD": "", ...below("modules/app") });
+    await box.run(["-chdir=modules/app", "test", onlyClosed, "-coverage-report=lcov.info"]);
+    expect(box.read("modules/app/lcov.info").split("\n").join(" ")).toBe(
+      "TN: SF:modules/app/main.tf BRDA:5,0,0,1 BRDA:6,0,0,0 BRDA:6,0,1,1 BRDA:8,0,0,- BRDA:10,0,0,- BRF:5 BRH:2 " +
+        "DA:5,1 DA:6,1 DA:8,0 DA:10,0 LF:4 LH:2 end_of_record ",
+    );
+  });
+
+  it("writes Cobertura, whose paths start at the caller's directory outside a repository", async () => {
+    const box = sandbox(below("r&d"));
+    await box.run(["-chdir=r&d", "test", onlyClosed, "-coverage-report=../coverage.xml"]);
+    const report = box.read("coverage.xml");
+    expect(report).toContain('lines-covered="2" lines-valid="4" branches-covered="2" branches-valid="5"');
+    expect(report).toContain('filename="r&#38;d/main.tf" line-rate="0.5" branch-rate="0.4"');
+    expect(report).toContain('<line number="6" hits="1" branch="true" condition-coverage="50% (1/2)"/>');
+  });
+
+  it.each(["tests", "main.tf/lcov.info"])("refuses the report %s before any run", async (file) => {
+    const { code, stdout, stderr } = await sandbox(files).run(["test", "-no-color", `-coverage-report=${file}`]);
+    expect([code, stdout]).toEqual([1, ""]);
+    expect(stderr).toContain(`Cannot write the coverage report "${file}"`);
+  });
+
+  it("names programs, templates and modules above the directory in one line", async () => {
+    const box = sandbox({
+      "shared/main.tf": 'resource "terraform_data" "shared" {}\n',
+      "app/main.tf": 'module "shared" { source = "../shared" }\nlocals { text = templatefile(lower("A.tftpl"), {}) }\n',
+      "app/a.tftpl": "text",
+      "app/more.tf.ts": 'import { resource } from "landform/config";\nresource("terraform_data", "typed", {});\n',
+      "app/a.tftest.hcl": 'run "r" {}\n',
+    });
+    await box.run(["-chdir=app", "init"]);
+    const { stdout, stderr } = await box.run(["-chdir=app", "test", "-coverage"]);
+    expect(stdout, stderr).toContain(
+      "  .: 1 of 1 part reached (100%)\nNot measured: ../shared, more.tf.ts, the template of main.tf:2\n",
+    );
+  });
+
+  it.each(["-all", "-cloud-run=app.example.com/org/app/aws"])(
+    "is refused with %s, which test does not have",
+    async (flag) => {
+      const box = sandbox(files);
+      const { code, stderr } = await box.run(["test", "-coverage-report=lcov.info", flag]);
+      expect([code, stderr]).toEqual([1, expect.stringContaining(flag.split("=")[0])]);
+      expect(existsSync(path.join(box.directory, "lcov.info"))).toBe(false);
+    },
+  );
+});
