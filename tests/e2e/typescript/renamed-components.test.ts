@@ -93,6 +93,14 @@ it.each([
   await planWithCalls();
 });
 
+it("writes every block for an inner and an outer component that need no call", async () => {
+  const nested = (outer, inner) =>
+    program(`component("${outer}", () => { named("a", "t"); component("${inner}", () => named("b", "u")); })`);
+  const { run } = await edited(nested("app", "db"), nested("shop", "store"));
+  expect(callsIn(await run("moves", "-write", "-detailed-exitcode"))).toEqual([]);
+  expect(await run("plan")).toContain("0 to add, 0 to change, 0 to destroy.");
+});
+
 it("says which module's program needs the call", async () => {
   const [before, after] = renamed('service("KEY", "t")');
   const { run } = await edited(program(before), program(after), "app/main.tf.ts", {

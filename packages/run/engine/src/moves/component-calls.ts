@@ -74,21 +74,39 @@ export function validCalls(
   return valid;
 }
 
+/** Nested calls hold blocks back, so they are only worth it if some call keeps an object that no block would. */
+export function worthwhileCalls(
+  calls: readonly TriedCall[],
+  evident: ReadonlyMap<Vacancy, Orphan>,
+): readonly TriedCall[] {
+  const renames = keepingRenames(calls);
+  if (renames.some(({ pairs }) => pairs.some(([vacancy]) => !evident.has(vacancy)))) return calls;
+  const isNested = (rename: RenamedComponent): boolean =>
+    renames.includes(rename) && [...rename.statements.keys()].some((member) => isShared(member, rename, renames));
+  return calls.filter(({ rename }) => !isNested(rename));
+}
+
 /**
  * The evident pairs whose blocks would conflict with a call that keeps its component, and so have to wait for it: those
  * in a member that also has other pairs, and those that reach their addresses by way of a second call.
  */
 export function conflictingPairs(calls: readonly TriedCall[], evident: ReadonlyMap<Vacancy, Orphan>): readonly Pair[] {
-  const renames = calls.filter(({ obstacles }) => obstacles.length === 0).map(({ rename }) => rename);
+  const renames = keepingRenames(calls);
   const isEvident = ([vacancy]: Pair): boolean => evident.has(vacancy);
   return renames.flatMap((rename) =>
-    [...groupBy(rename.pairs, ([{ address }]) => blockIn(rename.module, address))].flatMap(([member = "", pairs]) => {
-      const isNested = renames.some(
-        (other) => other !== rename && other.module === rename.module && other.statements.has(member),
-      );
-      return isNested || !pairs.every(isEvident) ? pairs.filter(isEvident) : [];
-    }),
+    [...groupBy(rename.pairs, ([{ address }]) => blockIn(rename.module, address))].flatMap(([member = "", pairs]) =>
+      isShared(member, rename, renames) || !pairs.every(isEvident) ? pairs.filter(isEvident) : [],
+    ),
   );
+}
+
+function keepingRenames(calls: readonly TriedCall[]): readonly RenamedComponent[] {
+  return calls.filter(({ obstacles }) => obstacles.length === 0).map(({ rename }) => rename);
+}
+
+/** Whether another call also moves this member of `rename`, because one component is inside the other. */
+function isShared(member: string, rename: RenamedComponent, all: readonly RenamedComponent[]): boolean {
+  return all.some((other) => other !== rename && other.module === rename.module && other.statements.has(member));
 }
 
 function movesWith({ context, request }: CallTrial, proposed: readonly MoveStatement[]): Moves {

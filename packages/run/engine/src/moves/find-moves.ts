@@ -11,7 +11,14 @@ import type { OperationContext, PlanRequest } from "../operation.js";
 import { plan } from "../operations/plan.js";
 import { type Moves, moveObjects } from "../refactoring/move-objects.js";
 import type { Obstacle, Orphan, Vacancy } from "./candidates.js";
-import { type CallTrial, conflictingPairs, type TriedCall, tryCalls, validCalls } from "./component-calls.js";
+import {
+  type CallTrial,
+  conflictingPairs,
+  type TriedCall,
+  tryCalls,
+  validCalls,
+  worthwhileCalls,
+} from "./component-calls.js";
 import { displacedObjects } from "./displaced-objects.js";
 import { Evidence } from "./evidence.js";
 import { probeChoices, referredOrphans, type Walked } from "./follow-references.js";
@@ -253,7 +260,7 @@ class Search {
     const trial = { context, request: planRequest(this.#original), modules };
     const members = new Set(likely.flatMap(({ pairs }) => pairs.flat()));
     const others = [...evident].filter(([vacancy]) => !members.has(vacancy));
-    this.calls = await tryCalls(trial, likely, blocksFor(trial, others).value);
+    this.calls = worthwhileCalls(await tryCalls(trial, likely, blocksFor(trial, others).value), evident);
   }
 
   async #searchWithDisplaced(): Promise<Settled | undefined> {
