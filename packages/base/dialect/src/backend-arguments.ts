@@ -68,10 +68,27 @@ const azurerm = rows(
   [{ tofu: "1.12" }, "ado_service_connection_id", "customer_provided_key", "encryption_scope"],
 );
 
+const cos = rows(
+  [sinceTerraform("1.3"), "accelerate"],
+  [sinceTerraform("1.5"), "assume_role", "security_token"],
+  [{ terraform: "1.6" }, "domain", "endpoint"],
+  [{ terraform: "1.11" }, "assume_role.external_id", "cam_role_name", "profile", "shared_credentials_dir"],
+);
+
+const oss = rows(
+  [
+    sinceTerraform("1.1"),
+    ...["assume_role_policy", "assume_role_role_arn", "assume_role_session_expiration", "assume_role_session_name"],
+    "sts_endpoint",
+  ],
+  [{ terraform: "1.12" }, "tablestore_instance_name"],
+);
+
 /** For each backend, the arguments that some release lacks. */
 const argumentReleases: ReadonlyMap<string, ReadonlyMap<string, FeatureReleases>> = new Map([
   ["azurerm", azurerm],
   ["cloud", rows([sinceTerraform("1.6"), "workspaces.project"])],
+  ["cos", cos],
   [
     "gcs",
     rows(
@@ -87,6 +104,7 @@ const argumentReleases: ReadonlyMap<string, ReadonlyMap<string, FeatureReleases>
     ),
   ],
   ["kubernetes", rows([sinceTerraform("1.1"), "config_paths"], [{ terraform: "1.6" }, "proxy_url"])],
+  ["oss", oss],
   ["pg", rows([{ tofu: "1.10" }, "index_name", "table_name"])],
   ["s3", s3],
 ]);

@@ -48,7 +48,6 @@ describe("arguments of backends", () => {
       given: { bucket: "b", key: "/k", region: "r", kms_key_id: "x", retry_mode: "y" },
       want: ["Invalid Value", "Invalid Value", "Invalid KMS Key ID"],
     },
-    { name: "oss", given: { bucket: "b" }, want: ["Backend not available"] },
     { name: "gcs", given: {}, want: ['"bucket": required field is not set'] },
     {
       name: "azurerm",

@@ -34,7 +34,7 @@ describe("stateLocation", () => {
     ["pg", { conn_str: "host=h" }, '["pg","terraform_remote_state","states","w"]'],
     ["cloud", { organization: "O" }, '["remote","o","w"]'],
     ["_local", {}, '["local","/r/terraform.tfstate.d/w/terraform.tfstate"]'],
-    ["oss", { bucket: "b" }, '["oss","{\\"bucket\\":\\"b\\"}","w"]'],
+    ["manta", { bucket: "b" }, '["manta","{\\"bucket\\":\\"b\\"}","w"]'],
   ])("keeps the key of %s", (type, config, want) => expect(at(type, config, "w").key).toBe(want));
 
   it.each([
