@@ -41,14 +41,15 @@ const tests = ["plan", "plan", "apply"]
   .map((command, index) => `run "r${index}" {\n  command = ${command}\n  variables { on = ${index > 0} }\n}\n`)
   .join("");
 
-/** The order alternates, and the first pair only warms the caches. */
+/** The order alternates. Each command first adds its code to the cache, which would otherwise favour one of them. */
 async function compare(title, directory, commands, limit) {
+  for (const command of commands) await measure(directory, `LANDFORM_WRITE_CODE_CACHE=1 ${command}`);
   const ratios = [];
-  for (let run = 0; run <= Number(values.runs); run++) {
+  for (let run = 0; run < Number(values.runs); run++) {
     const seconds = [];
     for (const index of run % 2 === 0 ? [0, 1] : [1, 0])
       seconds[index] = (await measure(directory, commands[index])).cpu;
-    if (run > 0) ratios.push(seconds[0] / seconds[1]);
+    ratios.push(seconds[0] / seconds[1]);
   }
   const ratio = median(ratios);
   const spread = [Math.min, Math.max].map((pick) => pick(...ratios).toFixed(2)).join(" to ");
