@@ -104,6 +104,19 @@ Coverage: 3 of 5 parts reached (60%)
     expect(stderr).toContain(`Cannot write the coverage report "${file}"`);
   });
 
+  it("leaves out an installed module, and what that calls", async () => {
+    const box = sandbox({
+      "library/main.tf": 'module "inner" { source = "./inner" }\n',
+      "library/inner/main.tf": 'resource "terraform_data" "inner" {}\n',
+      "app/a.tftest.hcl": 'run "r" {}\n',
+    });
+    const source = JSON.stringify(path.join(box.directory, "library"));
+    box.write({ "app/main.tf": `module "library" { source = ${source} }\n` });
+    await box.run(["-chdir=app", "init"]);
+    const { stdout } = await box.run(["-chdir=app", "test", "-coverage"]);
+    expect(stdout).toMatch(/Coverage: 1 of 1 part.*\n {2}\.: 1 of 1 part.*\n$/);
+  });
+
   it("names programs, templates and modules above the directory in one line", async () => {
     const box = sandbox({
       "shared/main.tf": 'resource "terraform_data" "shared" {}\n',
