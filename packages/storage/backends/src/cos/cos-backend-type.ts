@@ -5,6 +5,7 @@ import { checkRequired } from "../arguments/check-required.js";
 import { readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";
+import { cosLocator } from "./cos-locator.js";
 
 /** `backend "cos"`: states in a bucket of Tencent Cloud Object Storage. */
 export function cosBackendType(dialect: Dialect["name"]): BackendType {
@@ -15,6 +16,7 @@ export function cosBackendType(dialect: Dialect["name"]): BackendType {
   });
   return {
     name: "cos",
+    locator: cosLocator,
     schema: {
       ...optionalAttributes({
         ...texts("acl", "bucket", "key", "prefix", "region", "secret_id", "secret_key", "security_token"),
@@ -25,11 +27,6 @@ export function cosBackendType(dialect: Dialect["name"]): BackendType {
     },
     check: (config, { env }) =>
       checkRequired(readArguments(config, { region: { env: ["TENCENTCLOUD_REGION"] } }, env), ["bucket", "region"]),
-    create: async () => ({
-      value: undefined,
-      diagnostics: [
-        { severity: "error", summary: "Backend not available", detail: 'landform has no code for "cos" yet.' },
-      ],
-    }),
+    create: async (config, context) => (await import("./cos-backend.js")).createCosBackend(config, context),
   };
 }

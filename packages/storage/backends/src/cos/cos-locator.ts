@@ -1,0 +1,22 @@
+import path from "node:path";
+import { defaultWorkspace } from "../backend.js";
+import type { StateLocator } from "../state-locator.js";
+
+export const defaultKey = "terraform.tfstate";
+
+/** A bucket's name ends with its account's number, so it is the same bucket at every endpoint. */
+export const cosLocator: StateLocator = {
+  required: { bucket: "" },
+  locate: (text, { workspace }) => ({
+    names: [text("bucket"), stateKey({ prefix: text("prefix"), key: text("key") || defaultKey }, workspace)],
+  }),
+};
+
+export interface KeyLayout {
+  readonly prefix: string;
+  readonly key: string;
+}
+
+export function stateKey({ prefix, key }: KeyLayout, workspace: string): string {
+  return path.posix.join(prefix, workspace === defaultWorkspace ? "" : workspace, key);
+}
