@@ -12,7 +12,7 @@ export const folderLayers = {
       ["*"],
       ["arguments", "object-storage", "local", "provider"],
       ["http"],
-      ["azurerm", "consul", "cos", "gcs", "inmem", "kubernetes", "oss", "pg", "s3", "tfe"],
+      ["azurerm", "consul", "cos", "gcs", "inmem", "kubernetes", "oci", "oss", "pg", "s3", "tfe"],
       ["backend-types.ts", "create-backend.ts"],
       ["state-location.ts"],
       ["index.ts"],

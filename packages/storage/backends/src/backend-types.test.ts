@@ -62,7 +62,8 @@ describe("arguments of backends", () => {
       want: ["the address of Consul must be HOST:PORT, unix://PATH, or an HTTP or HTTPS URL"],
     },
     { name: "oss", given: {}, want: ['"bucket": required field is not set'] },
-    { name: "oci", given: {}, want: ["no such type"] },
+    { name: "oci", given: {}, want: ['"bucket": required field is not set', '"namespace": required field is not set'] },
+    { name: "manta", given: {}, want: ["no such type"] },
   ])("$name $given", async ({ name, given, want }) => {
     expect(await problemsOf(name, given)).toEqual(want);
   });

@@ -8,6 +8,7 @@ import { httpBackendType } from "./http/http-backend-type.js";
 import { inmemBackendType } from "./inmem/inmem-backend-type.js";
 import { kubernetesBackendType } from "./kubernetes/kubernetes-backend-type.js";
 import { localBackendType } from "./local/local-backend.js";
+import { ociBackendType } from "./oci/oci-backend-type.js";
 import { ossBackendType } from "./oss/oss-backend-type.js";
 import { pgBackendType } from "./pg/pg-backend-type.js";
 import { s3BackendType } from "./s3/s3-backend-type.js";
@@ -35,6 +36,7 @@ const types: ReadonlyMap<string, (dialect: Dialect["name"]) => BackendType> = ne
   ["http", httpBackendType],
   same(inmemBackendType),
   ["kubernetes", kubernetesBackendType],
+  same(ociBackendType),
   ["oss", ossBackendType],
   ["pg", pgBackendType],
   ["remote", remoteBackendType],

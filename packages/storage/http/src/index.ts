@@ -56,7 +56,7 @@ export {
   signInProblem,
   untilExpiry,
 } from "./sign-in/sign-in.js";
-export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";
+export { fetchDocument, sendSignInRequest, textAt } from "./sign-in/sign-in-request.js";
 export { tlsOptions } from "./tls-options.js";
 export { readCertificateFolder, trustedCertificates } from "./trusted-certificates.js";
 export { userAgent } from "./user-agent.js";

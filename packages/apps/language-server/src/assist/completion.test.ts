@@ -68,7 +68,7 @@ describe("bodies and labels", () => {
     ['data "‸" "a" {}', "+local_file -random_pet"],
     ['resource "random_pet" "‸" {}', ""],
     ['provider "‸" {}', "time random local"],
-    ['terraform {\n  backend "‸\n}', "azurerm consul gcs http kubernetes local pg remote s3"],
+    ['terraform {\n  backend "‸\n}', "azurerm consul cos gcs http kubernetes local oci oss pg remote s3"],
     ['terraform {\n  backend "s3" {\n    ‸\n  }\n}', "+bucket +key -dynamic"],
     [resource("random_integer", "‸"), "max min keepers seed count for_each …"],
     [resource("random_integer", "mi‸\n  max = 1"), "+min -max -result -id"],

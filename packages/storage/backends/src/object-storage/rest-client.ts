@@ -25,6 +25,8 @@ export interface RestService {
   explain(answer: RestAnswer): string;
   /** Whether a 404 is about the whole bucket or container, which is never an expected answer. */
   lacksContainer?(answer: RestAnswer): boolean;
+  /** Whether an answer other than 401 and 403 says that the credentials do not allow the request. */
+  denies?(answer: RestAnswer): boolean;
   /** For one attempt. */
   readonly timeoutMs?: number;
   readonly patience?: Patience | undefined;
@@ -65,7 +67,8 @@ export class RestClient {
   /** The failure that an error status stands for. */
   failure(answer: RestAnswer, subject: string): Failure {
     const message = `${subject}: ${answer.status} ${this.#service.explain(answer)}`.trimEnd();
-    return { kind: answer.status === 401 || answer.status === 403 ? "denied" : "failed", message };
+    const isDenied = answer.status === 401 || answer.status === 403 || this.#service.denies?.(answer) === true;
+    return { kind: isDenied ? "denied" : "failed", message };
   }
 
   /** Gives up once a whole timeout has passed since the first attempt. */

@@ -34,7 +34,8 @@ export class StorageBackend implements Backend {
     const place = this.#storage.workspace(workspace);
     if (typeof place === "string") return { value: undefined, diagnostics: [problem(place)] };
     if (this.#context.readOnly === true) return { value: new VersionedStateStore(place), diagnostics: [] };
-    const store = new VersionedStateStore({ ...place, locking: this.#lockingAfterState(place) });
+    const locking = this.#storage.locksWithoutState === true ? place.locking : this.#lockingAfterState(place);
+    const store = new VersionedStateStore({ ...place, locking });
     if (workspace === defaultWorkspace) return { value: store, diagnostics: [] };
     const { value: names, diagnostics } = await this.workspaces();
     const problems =

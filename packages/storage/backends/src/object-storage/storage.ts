@@ -1,7 +1,9 @@
 import type { LockAttempt, LockInfo, SideObjects, StateLocking, StoreResult, UnlockResult } from "@landform/state";
 
-/** What the `gcs`, `azurerm` and `kubernetes` backends implement. `StorageBackend` adds the rules that they share. */
+/** What a backend on an object store implements. `StorageBackend` adds the rules that they share. */
 export interface Storage {
+  /** Terraform can release a lock of the default workspace that has no state, so locking stores no empty one. */
+  readonly locksWithoutState?: boolean;
   /** The workspaces that have a state object, in any order and possibly repeated. */
   workspaces(): Promise<StoreResult<readonly string[]>>;
   /** A string says why the service cannot hold a workspace of this name. */

@@ -33,6 +33,7 @@ const printable = new Set(
     s3: "bucket key region workspace_key_prefix endpoint endpoints use_path_style force_path_style dynamodb_table use_lockfile encrypt kms_key_id",
     azurerm: "storage_account_name container_name resource_group_name subscription_id environment",
     gcs: "prefix storage_custom_endpoint",
+    oci: "auth config_file_profile",
     http: "address lock_address unlock_address lock_method unlock_method update_method",
     remote: "hostname organization",
     consul: "path scheme datacenter",

@@ -1,0 +1,61 @@
+import { createHash, createPrivateKey, type KeyObject, sign } from "node:crypto";
+import { type HttpRequest, type SignInProblem, signInProblem } from "@landform/http";
+
+/** What signs requests. */
+export interface OciCredentials {
+  /** `TENANCY/USER/FINGERPRINT`, or `ST$` and a token. */
+  readonly keyId: string;
+  readonly key: KeyObject;
+  /** The OCID of the tenancy, or empty. */
+  readonly tenancy: string;
+  /** In milliseconds since 1970. */
+  readonly expiresAt?: number;
+}
+
+/**
+ * The headers of `request`, with a date and a signature ("Request Signatures" in Oracle's API documentation). Only the
+ * body of a `POST` is signed: uploads of objects are exempt.
+ */
+export function signedHeaders(
+  { method = "GET", url, headers = {}, body = "" }: HttpRequest,
+  { keyId, key }: OciCredentials,
+  now: Date = new Date(),
+): Readonly<Record<string, string>> {
+  const date = now.toUTCString();
+  const added = {
+    date,
+    ...(method === "POST" && { "x-content-sha256": createHash("sha256").update(body).digest("base64") }),
+  };
+  const signed = Object.entries({
+    date,
+    "(request-target)": `${method.toLowerCase()} ${url.pathname}${url.search}`,
+    host: url.host,
+    "opc-obo-token": headers["opc-obo-token"],
+    ...(method === "POST" && {
+      "content-length": String(Buffer.byteLength(body)),
+      "content-type": headers["content-type"],
+      "x-content-sha256": added["x-content-sha256"],
+    }),
+  }).filter(([, value]) => value !== undefined);
+  const text = signed.map(([name, value]) => `${name}: ${value}`).join("\n");
+  const fields = {
+    version: "1",
+    headers: signed.map(([name]) => name).join(" "),
+    keyId,
+    algorithm: "rsa-sha256",
+    signature: sign("sha256", Buffer.from(text), key).toString("base64"),
+  };
+  const parameters = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);
+  return { ...headers, ...added, authorization: `Signature ${parameters.join(",")}` };
+}
+
+/** `source` names where the text is from. */
+export function parseKey(pem: string | Buffer, passphrase: string, source: string): KeyObject | SignInProblem {
+  const problem = signInProblem(`${source} is not an RSA private key in PEM format, or its password is wrong.`);
+  try {
+    const key = createPrivateKey({ key: pem, passphrase });
+    return key.asymmetricKeyType === "rsa" ? key : problem;
+  } catch {
+    return problem;
+  }
+}
