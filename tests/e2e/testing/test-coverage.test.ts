@@ -104,6 +104,28 @@ Coverage: 3 of 5 parts reached (60%)
     expect(stderr).toContain(`Cannot write the coverage report "${file}"`);
   });
 
+  it.each(["main.tf", "tests/open.tftest.hcl", "prod.tfvars.json", "terraform.tfstate", "other/more.tf.ts"])(
+    "does not write the report over %s",
+    async (file) => {
+      const box = sandbox({ [file]: "{}", ...files });
+      const before = box.read(file);
+      const { code, stdout, stderr } = await box.run(["test", "-no-color", "-coverage-report", file]);
+      expect([code, stdout, box.read(file)]).toEqual([1, "", before]);
+      expect(stderr).toContain("hold code, variables or a state");
+    },
+  );
+
+  it("refuses a report that the JUnit report would replace", async () => {
+    const box = sandbox(files);
+    const refused = await box.run(["test", "-no-color", "-coverage-report=a.xml", "-junit-xml=./a.xml"]);
+    expect([refused.code, refused.stderr]).toEqual([1, expect.stringContaining("-junit-xml names the same file")]);
+    expect((await box.run(["test", "-coverage-report=a.xml", "-junit-xml=b.xml"])).code).toBe(0);
+    expect([box.read("a.xml"), box.read("b.xml")]).toEqual([
+      expect.stringContaining("<coverage "),
+      expect.stringContaining("<testsuites>"),
+    ]);
+  });
+
   it("leaves out an installed module, and what that calls", async () => {
     const box = sandbox({
       "library/main.tf": 'module "inner" { source = "./inner" }\n',

@@ -178,7 +178,8 @@ async function startCoverage(
   const reportFile = values["coverage-report"] === "" ? undefined : values["coverage-report"];
   if (!values.coverage && reportFile === undefined) return undefined;
   const { measureTests } = await import("../operations/measure-tests.js");
-  return measureTests(context, project, tests, reportFile);
+  const junitFile = values["junit-xml"] === "" ? undefined : values["junit-xml"];
+  return measureTests(context, project, tests, { reportFile, junitFile });
 }
 
 function unknownTestFile(name: string): Diagnostic {

@@ -1,6 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem, quoted } from "@landform/diagnostics";
+import { isProgramFile } from "@landform/config";
+import { type Diagnostic, fileProblem, quoted } from "@landform/diagnostics";
 import type { Project, ProjectTests } from "@landform/project";
 import {
   type Coverage,
@@ -9,7 +10,7 @@ import {
   lcovReport,
   measureCoverage,
 } from "@landform/project/test-coverage";
-import { checkWritable, findGitTop, isWithin, replaceFile, withSlashes } from "@landform/system";
+import { checkWritable, findGitTop, isStream, isWithin, replaceFile, withSlashes } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { report } from "../views/report.js";
 import { showCoverage } from "../views/show-coverage.js";
@@ -20,14 +21,19 @@ export interface TestCoverage {
   conclude(): Promise<boolean>;
 }
 
+export interface ReportFiles {
+  readonly reportFile: string | undefined;
+  readonly junitFile: string | undefined;
+}
+
 /** Start to measure one pass over the tests. A report that cannot be written is refused before they create anything. */
 export async function measureTests(
   context: CommandContext,
   project: Project,
   tests: Omit<ProjectTests, "lookup">,
-  reportFile: string | undefined,
+  { reportFile, junitFile }: ReportFiles,
 ): Promise<TestCoverage | "refused"> {
-  if (reportFile !== undefined && !(await tryReport(context, reportFile, checkWritable))) return "refused";
+  if (reportFile !== undefined && !(await mayWrite(context, reportFile, junitFile))) return "refused";
   const recorder = new CoverageRecorder();
   const conclude = async (): Promise<boolean> => {
     const coverage = measureCoverage(project, tests, recorder);
@@ -40,6 +46,23 @@ export async function measureTests(
     });
   };
   return { recorder, conclude };
+}
+
+/** In `-coverage-report tests/a.tftest.hcl`, the flag takes a test file as its value. */
+const codeOrState = /\.(?:hcl|tfstate(?:\.backup)?|(?:tf|tofu|tfvars|tftest|tofutest)(?:\.json)?)$/i;
+
+async function mayWrite(context: CommandContext, file: string, junitFile: string | undefined): Promise<boolean> {
+  const clash = await clashOf(file, junitFile);
+  if (clash === undefined) return tryReport(context, file, checkWritable);
+  report(context, [cannotWrite(file, `${clash}. Give -coverage-report a file of its own, such as lcov.info.`)]);
+  return false;
+}
+
+/** Why `file` is meant for something else. */
+async function clashOf(file: string, junitFile: string | undefined): Promise<string | undefined> {
+  if (codeOrState.test(file) || isProgramFile(file)) return "Files with such a name hold code, variables or a state";
+  const isShared = junitFile !== undefined && path.resolve(junitFile) === path.resolve(file);
+  return isShared && !(await isStream(file)) ? "-junit-xml names the same file" : undefined;
 }
 
 /** CI services match the paths to the repository. Outside a checkout, they start where the user has called the command. */
@@ -62,7 +85,11 @@ async function tryReport(
     return true;
   } catch (error) {
     const detail = `${fileProblem(error, file)}. Give -coverage-report a file that can be written.`;
-    report(context, [{ severity: "error", summary: `Cannot write the coverage report ${quoted(file)}`, detail }]);
+    report(context, [cannotWrite(file, detail)]);
     return false;
   }
+}
+
+function cannotWrite(file: string, detail: string): Diagnostic {
+  return { severity: "error", summary: `Cannot write the coverage report ${quoted(file)}`, detail };
 }
