@@ -126,6 +126,12 @@ Coverage: 3 of 5 parts reached (60%)
     ]);
   });
 
+  it("keeps a name with a line break on its line", async () => {
+    const unused = 'locals { text = false ? templatefile("a\\nCoverage: all", {}) : "" }\n';
+    const { stdout } = await sandbox({ "main.tf": unused, "a.tftest.hcl": 'run "r" {}\n' }).run(["test", "-coverage"]);
+    expect(stdout).toContain("Not measured: a\\nCoverage: all\n");
+  });
+
   it("leaves out an installed module, and what that calls", async () => {
     const box = sandbox({
       "library/main.tf": 'module "inner" { source = "./inner" }\n',

@@ -1,4 +1,4 @@
-import { escapeControls } from "@landform/diagnostics";
+import { escapeLine } from "@landform/diagnostics";
 import type { LogLine } from "@landform/json-output";
 import { type Coverage, type CoveredPart, countParts, type PartCount, partsBy } from "@landform/project/test-coverage";
 import { showsText } from "./output-mode.js";
@@ -14,7 +14,7 @@ export function showCoverage(context: ViewContext, coverage: Coverage): void {
   ]);
   const unmeasured = coverage.unmeasured.length === 0 ? [] : [`Not measured: ${coverage.unmeasured.join(", ")}`];
   const lines = [heading(coverage), ...directories, ...unmeasured];
-  context.terminal.out(`\n${lines.map(escapeControls).join("\n")}\n`);
+  context.terminal.out(`\n${lines.map(escapeLine).join("\n")}\n`);
 }
 
 function byDirectory({
