@@ -5,6 +5,7 @@ import { checkRequired } from "../arguments/check-required.js";
 import { readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";
+import { defaultLayout, stateKey } from "./state-key.js";
 
 const assumeRole = optionalAttributes({ ...texts("policy", "role_arn", "session_name"), session_expiration: number });
 
@@ -12,6 +13,14 @@ const assumeRole = optionalAttributes({ ...texts("policy", "role_arn", "session_
 export function ossBackendType(dialect: Dialect["name"]): BackendType {
   return {
     name: "oss",
+    locator: {
+      required: { bucket: "" },
+      // A bucket's name is unique across regions, and one bucket has several endpoints.
+      locate(text, { workspace }) {
+        const layout = { prefix: text("prefix") || defaultLayout.prefix, key: text("key") || defaultLayout.key };
+        return { names: [text("bucket"), stateKey(layout, workspace)] };
+      },
+    },
     schema: {
       ...optionalAttributes({
         ...texts("access_key", "acl", "assume_role_policy", "assume_role_role_arn", "assume_role_session_name"),
@@ -25,11 +34,6 @@ export function ossBackendType(dialect: Dialect["name"]): BackendType {
       blockTypes: new Map([["assume_role", { nesting: "set", block: assumeRole, minItems: 0, maxItems: 1 }]]),
     },
     check: (config, { env }) => checkRequired(readArguments(config, {}, env), ["bucket"]),
-    create: async () => ({
-      value: undefined,
-      diagnostics: [
-        { severity: "error", summary: "Backend not available", detail: 'landform has no code for "oss" yet.' },
-      ],
-    }),
+    create: async (config, context) => (await import("./oss-backend.js")).createOssBackend(config, context),
   };
 }

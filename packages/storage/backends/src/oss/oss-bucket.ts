@@ -1,0 +1,107 @@
+import { createHash } from "node:crypto";
+import { isIP } from "node:net";
+import { escapePath, textsOf } from "@landform/http";
+import type { StoreResult } from "@landform/state";
+import type { RestAnswer } from "../object-storage/rest-client.js";
+import { allPages, done, failed, mapResult, withoutValue } from "../object-storage/storage.js";
+import { type StorageRequest, signForStorage, sortedQuery } from "./signatures.js";
+import { type Connection, type SignedCall, signedClient, type WriteGuard } from "./signed-client.js";
+
+export interface BucketSettings {
+  readonly name: string;
+  readonly endpoint: URL;
+  /** Empty if it is unknown. */
+  readonly region: string;
+  /** Empty for the bucket's own. */
+  readonly acl: string;
+  readonly encrypts: boolean;
+}
+
+/** The objects of one bucket. */
+export class OssBucket {
+  readonly #settings: BucketSettings;
+  readonly #send: ReturnType<typeof signedClient>;
+
+  constructor(settings: BucketSettings, connection: Connection) {
+    this.#settings = settings;
+    const lacksContainer = ({ status, body }: RestAnswer) =>
+      status === 404 && textsOf("Code", body.toString())[0] !== "NoSuchKey";
+    this.#send = signedClient(connection, { explain, lacksContainer });
+  }
+
+  /** `BUCKET/KEY`, which names a state in its lock and in Tablestore. */
+  pathOf(key: string): string {
+    return `${this.#settings.name}/${key}`;
+  }
+
+  /** The value is undefined if there is no such object. */
+  async get(key: string): Promise<StoreResult<Buffer | undefined>> {
+    const result = await this.#call(key, { method: "GET" }, { expected: [404] });
+    return mapResult(result, ({ status, body }) => (status === 404 ? undefined : body));
+  }
+
+  async put(key: string, body: Uint8Array, guard: WriteGuard): Promise<StoreResult<void>> {
+    const { acl, encrypts } = this.#settings;
+    const headers = {
+      "content-md5": createHash("md5").update(body).digest("base64"),
+      "content-type": "application/json",
+      ...(acl !== "" && { "x-oss-object-acl": acl }),
+      ...(encrypts && { "x-oss-server-side-encryption": "AES256" }),
+    };
+    return withoutValue(await this.#call(key, { method: "PUT", headers, body }, guard));
+  }
+
+  async delete(key: string): Promise<StoreResult<void>> {
+    return withoutValue(await this.#call(key, { method: "DELETE" }, { expected: [404] }));
+  }
+
+  /** The whole keys of the objects that start with `prefix`. */
+  list(prefix: string): Promise<StoreResult<readonly string[]>> {
+    return allPages(async (marker) => {
+      const query = { "max-keys": "1000", ...(prefix !== "" && { prefix }), ...(marker !== "" && { marker }) };
+      const result = await this.#call("", { method: "GET", query });
+      if (result.kind !== "done") return result;
+      const page = result.value.body.toString();
+      if (!page.includes("<ListBucketResult"))
+        return failed(`${this.#settings.endpoint.host} did not answer with a list of objects: check "endpoint"`);
+      const items = textsOf("Key", page);
+      const isTruncated = textsOf("IsTruncated", page)[0] === "true";
+      return done({ items, next: isTruncated ? (textsOf("NextMarker", page)[0] ?? items.at(-1) ?? "") : "" });
+    });
+  }
+
+  #call(
+    key: string,
+    { method, query = {}, headers = {}, body }: ObjectRequest,
+    options: Omit<SignedCall, "request" | "sign"> = {},
+  ): Promise<StoreResult<RestAnswer>> {
+    const url = objectUrl(this.#settings, key);
+    url.search = sortedQuery(query);
+    const signed = { method, resource: `/${this.pathOf(key)}`, query, headers };
+    return this.#send({
+      ...options,
+      request: { url, method, ...(body && { body }) },
+      sign: (accessKey, now) => signForStorage(signed, this.#settings.region, accessKey, now),
+    });
+  }
+}
+
+type ObjectRequest = Partial<Pick<StorageRequest, "query" | "headers">> & {
+  readonly method: string;
+  readonly body?: Uint8Array;
+};
+
+/** The bucket is a part of the host's name, unless the endpoint is an IP address. */
+export function objectUrl({ name, endpoint }: Pick<BucketSettings, "name" | "endpoint">, key: string): URL {
+  const { protocol, host, hostname } = endpoint;
+  const isAddress = isIP(hostname) !== 0 || hostname.startsWith("[");
+  return new URL(`${protocol}//${isAddress ? `${host}/${name}` : `${name}.${host}`}/${escapePath(key)}`);
+}
+
+/** Other elements of an error repeat what was signed, which includes the security token. */
+function explain({ body }: RestAnswer): string {
+  const document = body.toString();
+  const [endpoint] = textsOf("Endpoint", document);
+  const words = [...textsOf("Code", document), ...textsOf("Message", document)].join(": ");
+  return endpoint === undefined ? words : `${words} Set "endpoint" to ${endpoint}.`;
+}
