@@ -28,6 +28,9 @@ output "token" {
 /** Only the provider's schema marks this password. */
 const bySchema = `${plain}\nresource "random_password" "db" { length = 20 }\n`;
 
+const failingRule = (block: string): string =>
+  `${block} {\ncondition = var.token == ""\nerror_message = "Not equal."\n}\n`;
+
 describe("secrets in read-only mode", () => {
   const box = sandbox(
     {
@@ -94,6 +97,16 @@ describe("secrets in read-only mode", () => {
     const { code, stdout, stderr } = await run(line);
     expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining(want) });
     expect(stdout + stderr).not.toContain(secret);
+  });
+
+  it.each([
+    ["test", { "a.tftest.hcl": `run "a" {\n${failingRule("assert")}}\n` }],
+    ["plan", { "more.tf": `output "o" {\nvalue = 1\n${failingRule("precondition")}}\n` }],
+  ])("leaves a secret out of a failed comparison in %s -json", async (command, files) => {
+    const failing = sandbox({ "main.tf": 'variable "token" { sensitive = true }', ...files });
+    const { code, stdout } = await failing.run([command, "-json"], { env, dialect: "tofu" });
+    expect([code, stdout]).toEqual([1, expect.stringContaining("Not equal.")]);
+    expect(stdout).not.toContain(secret);
   });
 
   it("keeps secrets marked in the console", async () => {

@@ -7,7 +7,7 @@ export async function withJsonLog(context: CommandContext, argv: readonly string
   const write = takeSwitch(argv, "json").value === true ? context.terminal.out : context.jsonInto;
   if (write === undefined) return context;
   const { openJsonLog } = await import("./views/json-log.js");
-  return { ...context, jsonLog: openJsonLog(write, context.dialect) };
+  return { ...context, jsonLog: openJsonLog(write, context.dialect, context.env) };
 }
 
 /** Add OpenTofu's `-json` to a command that prints only through `showMessage`, `refuse` and `report`. */

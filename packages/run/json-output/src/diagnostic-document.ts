@@ -1,6 +1,7 @@
 import {
   type CtyFunction,
   containsMark,
+  containsMarked,
   isFunctionError,
   isWhollyKnown,
   type JsonType,
@@ -117,6 +118,12 @@ export function differenceDocument({ compared = [undefined, undefined] }: Diagno
     before_sensitive: sensitiveJson(before),
     after_sensitive: sensitiveJson(after),
   };
+}
+
+/** A `difference` holds secrets in plain text, as a plan's JSON does. This leaves such a difference out. */
+export function withoutSecretDifference(diagnostic: Diagnostic): Diagnostic {
+  const { compared, ...rest } = diagnostic;
+  return compared?.some((side) => isValue(side) && containsMarked(side)) ? rest : diagnostic;
 }
 
 function isValue(value: unknown): value is Value {

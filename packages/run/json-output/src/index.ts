@@ -19,6 +19,7 @@ export {
   diagnosticDocument,
   differenceDocument,
   type SnippetDocument,
+  withoutSecretDifference,
 } from "./diagnostic-document.js";
 export { itemsIn, objectIn, parseExactJson, textIn } from "./exact-json.js";
 export { type ExplanationsDocument, explanationLine, explanationsDocument } from "./explanation-document.js";

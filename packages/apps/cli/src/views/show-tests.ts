@@ -26,6 +26,7 @@ import {
   testSummaryEnd,
   testSummaryLine,
   testSummaryStart,
+  withoutSecretDifference,
 } from "@landform/json-output";
 import type { JsonLog } from "@landform/project";
 import {
@@ -227,7 +228,8 @@ function jsonView(
   const isStreamed = hasFeature(dialect, "streamedTestProgress");
   const done = isStreamed ? ("complete" as const) : undefined;
   const logDiagnostics = (place: TestPlace, diagnostics: TestRunResult["diagnostics"]) => {
-    for (const diagnostic of diagnostics) log.line(testDiagnosticLine(place, diagnostic, sources));
+    const loggable = isReadOnlyMode(env) ? diagnostics.map(withoutSecretDifference) : diagnostics;
+    for (const diagnostic of loggable) log.line(testDiagnosticLine(place, diagnostic, sources));
   };
   const logVerbose = (place: TestPlace, result: TestRunResult, shown: VerboseTests) => {
     const refusal = secretRefusal({ env }, () => secretInRun(result, shown));
