@@ -10,8 +10,7 @@ export const keywords: Readonly<Record<string, string>> = {
   "getting-started/from-cdktf": "cdk cdktf deprecated alternative stacks",
   "getting-started/from-hcp-terraform": "leave move off cloud enterprise tfc tfe export workspaces",
   "guides/drift":
-    "drift manual change console portal clickops changed outside out of band sync reconcile accept revert overwrite update code match real infrastructure",
-  "guides/detecting-drift": "drift detection nightly daily cron scheduled continuous alert monitor health assessment",
+    "drift manual change console portal clickops changed outside out of band sync reconcile accept revert overwrite update code match real infrastructure drift detection nightly daily cron scheduled continuous alert monitor health assessment",
   "guides/features": "opentofu terraform both mix enabled actions backend variables typed outputs borrow",
   "guides/importing":
     "import existing resource already exists manage unmanaged created manually bring under management",
@@ -46,8 +45,7 @@ export const keywords: Readonly<Record<string, string>> = {
   "guides/many-states":
     "share pass reference outputs values between separate projects configurations states stacks layers terraform_remote_state monorepo all directories order dependencies",
   "guides/upgrading-modules-and-providers":
-    "upgrade update provider module latest newer major version outdated breaking changes safely",
-  "guides/locking-modules": "pin lock module version git tag ref commit checksum reproducible",
+    "upgrade update provider module latest newer major version outdated breaking changes safely pin lock module version git tag ref commit checksum reproducible",
   "guides/offline":
     "offline air-gapped no internet proxy firewall local mirror plugin cache init downloads every time disk space checksum hashes platforms",
   "guides/pull-requests":

@@ -10,7 +10,7 @@ const session = fileURLToPath(new URL("testdata/neovim-session.lua", import.meta
 
 it.skipIf(!haveNeovim)("serves Neovim, with the manual's set-up (needs nvim)", async () => {
   const box = sandbox({
-    "init.lua": codeBlocks("docs/guides/other-editors.md", "lua")[0] ?? "",
+    "init.lua": codeBlocks("docs/guides/editors.md", "lua")[0] ?? "",
     ".git/HEAD": "",
     "main.tf": `resource "random_pet" "old" {
   prefix="é-\${local.name}"

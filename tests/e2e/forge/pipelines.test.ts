@@ -13,7 +13,7 @@ import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 const root = path.dirname(path.dirname(landform));
 const [workflow] = codeBlocks("docs/guides/pull-requests.md", "yaml");
 const [gitlabPipeline] = codeBlocks("docs/guides/gitlab-and-gitea.md", "yaml");
-const [driftJob] = codeBlocks("docs/guides/detecting-drift.md", "yaml");
+const [driftJob] = codeBlocks("docs/guides/drift.md", "yaml");
 const [cacheSteps, cacheInclude] = codeBlocks("docs/guides/offline.md", "yaml");
 
 const git = (box: Sandbox, ...argv: string[]) =>

@@ -11,7 +11,7 @@ const isBuilt = existsSync(path.join(site, "index.html"));
 /** Questions in the words that people use in public about Terraform, each with the page that answers it. */
 const questions = {
   "resources were changed manually in the AWS console": "guides/drift",
-  "detect drift on a schedule": "guides/detecting-drift",
+  "detect drift on a schedule": "guides/drift",
   "import existing resources into terraform": "guides/importing",
   "rename a resource without destroying it": "guides/refactoring",
   "moving resources from one state file to another": "guides/splitting-states",
@@ -19,7 +19,7 @@ const questions = {
   "separate state file per environment dev staging prod": "guides/environments",
   "migrate state from local to S3": "guides/remote-state",
   "show sensitive output value": "guides/secrets",
-  "pin module version in the lock file": "guides/locking-modules",
+  "pin module version in the lock file": "guides/upgrading-modules-and-providers",
   "prevent_destroy for a module": "guides/protecting-resources",
   "destroy everything except one resource": "guides/targeting",
   "Invalid for_each argument": "guides/unknown-values",
