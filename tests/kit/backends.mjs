@@ -5,10 +5,13 @@ import { fileURLToPath } from "node:url";
 import { importSource } from "./import-source.mjs";
 import { startAzurite } from "./servers/azurite.mjs";
 import { startConsul } from "./servers/consul.mjs";
+import { startCos } from "./servers/cos.mjs";
 import { startGcs } from "./servers/gcs.mjs";
 import { startKubernetes } from "./servers/kubernetes.mjs";
 import { backendBlock } from "./servers/loopback.mjs";
 import { startMoto } from "./servers/moto.mjs";
+import { startOci } from "./servers/oci.mjs";
+import { startOss } from "./servers/oss.mjs";
 import { startPostgres } from "./servers/postgres.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -46,6 +49,9 @@ export const servers = {
   gcs: startGcs,
   azurerm: startAzurite,
   kubernetes: startKubernetes,
+  oci: () => startOci(),
+  oss: () => startOss(),
+  cos: () => startCos(),
 };
 
 function httpAt(url) {

@@ -67,23 +67,33 @@ export function toolIn(
   };
 }
 
+interface Reference {
+  readonly tool: Dialect;
+  readonly isInstalled: boolean;
+  /** Both default to the tool's name. */
+  readonly program?: string;
+  readonly needs?: string;
+}
+
+const usualReferences: readonly Reference[] = [
+  { tool: "terraform", isInstalled: haveTerraform },
+  { tool: "tofu", isInstalled: haveTofu },
+];
+
 /** Test that landform shares the states of the backend `type` with Terraform and OpenTofu. */
-export function testSharedState(type: string, server: () => BackendServer): void {
-  for (const [program, isInstalled] of [
-    ["terraform", haveTerraform],
-    ["tofu", haveTofu],
-  ] as const) {
-    it.skipIf(!isInstalled)(`takes turns with ${program}, and each excludes the other (needs ${program})`, async () => {
+export function testSharedState(type: string, server: () => BackendServer, references = usualReferences): void {
+  for (const { tool, isInstalled, program = tool, needs = tool } of references) {
+    it.skipIf(!isInstalled)(`takes turns with ${tool}, and each excludes the other (needs ${needs})`, async () => {
       const { env } = server();
-      const files = { "main.tf": server().block(`with-${program}`) + resources };
+      const files = { "main.tf": server().block(`with-${tool}`) + resources };
       const here = sandbox(files);
       // Terraform shares the directory, so the record of the backend's arguments must suit it too.
       const [ours, theirs] = [
-        toolIn(here, env, undefined, program),
-        toolIn(program === "tofu" ? sandbox(files) : here, env, program),
+        toolIn(here, env, undefined, tool),
+        toolIn(tool === "tofu" ? sandbox(files) : here, env, program),
       ];
       await ours.ok("init");
-      if (program === "tofu") await theirs.ok("init");
+      if (tool === "tofu") await theirs.ok("init");
       await ours.ok("apply", "-auto-approve", "-var=v=one");
       expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toMatch(/"one" -> "two"/);
       expect(await ours.ok("output", "-raw", "v")).toBe("two");

@@ -10,6 +10,8 @@ type Environment = Readonly<Record<string, string>>;
 export interface ContractSubject {
   /** A root module with a locking backend. Each `name` (letters and digits) must give separate, empty storage. */
   configure(name: string): { readonly files: Readonly<Record<string, string>>; readonly env?: Environment };
+  /** For a backend that the usual Terraform lacks. */
+  readonly terraform?: { readonly program: string; readonly needs: string; readonly isInstalled: boolean };
 }
 
 /** Initialize a directory and open its backend, as a new process would. */
@@ -29,6 +31,8 @@ const stored = async (store: StateStore) => Buffer.from((await store.read()).val
 
 /** Test what `StateStore` promises of a store with conditional writes, side objects and a readable lock. */
 export function describeStoreContract(subject: ContractSubject): void {
+  const { terraform = { program: "terraform", needs: "terraform", isInstalled: haveTerraform } } = subject;
+
   async function setUp() {
     const { files, env = {} } = subject.configure(`contract${randomBytes(4).toString("hex")}`);
     const here = sandbox(files);
@@ -87,11 +91,11 @@ export function describeStoreContract(subject: ContractSubject): void {
       expect([await side.list(), await other.list()]).toEqual([done([]), done(["c"])]);
     });
 
-    it.skipIf(!haveTerraform)("hides side objects from Terraform (needs terraform)", async () => {
+    it.skipIf(!terraform.isInstalled)(`hides side objects from Terraform (needs ${terraform.needs})`, async () => {
       const { here, env, open } = await setUp();
       for (const workspace of ["default", "w"])
         expect(await (await open(workspace)).side.put("a", snapshot(1))).toEqual(done());
-      const { stdout, stderr } = await here.run(["workspace", "list"], { program: "terraform", env });
+      const { stdout, stderr } = await here.run(["workspace", "list"], { program: terraform.program, env });
       expect(stdout, stderr).toBe("* default\n  w\n\n");
     });
 

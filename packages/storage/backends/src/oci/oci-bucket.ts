@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Log } from "@landform/diagnostics";
-import { textAt } from "@landform/http";
+import { type LiteralUrl, textAt } from "@landform/http";
 import type { StoreResult } from "@landform/state";
 import { memberAt, parseDocument } from "../json-document.js";
 import { type RestAnswer, RestClient, type Send } from "../object-storage/rest-client.js";
@@ -27,12 +27,12 @@ export type Headers = Readonly<Record<string, string>>;
 /** The objects of one bucket. An object's version is its ETag. */
 export class OciBucket {
   readonly #location: string;
-  readonly #objects: string;
+  readonly #objects: URL;
   readonly #client: RestClient;
 
   constructor({ origin, namespace, name, send }: BucketAddress, log: Log, patience?: Patience) {
     this.#location = `oci://${name}@${namespace}`;
-    this.#objects = `${origin}/n/${encodeURIComponent(namespace)}/b/${encodeURIComponent(name)}/o`;
+    this.#objects = new URL(`/n/${encodeURIComponent(namespace)}/b/${encodeURIComponent(name)}/o`, origin);
     this.#client = new RestClient({ send, explain, lacksContainer: isHidden, denies: isHidden, patience }, log);
   }
 
@@ -41,7 +41,7 @@ export class OciBucket {
   }
 
   async get(name: string, headers: Headers = {}): Promise<StoreResult<StoredSnapshot>> {
-    const result = await this.#client.call({ url: this.#objectUrl(name), headers }, [404]);
+    const result = await this.#client.call({ ...this.#address(name), headers }, [404]);
     if (result.kind !== "done") return result;
     const answer = result.value;
     if (answer.status === 404) return done({ data: undefined, version: absent });
@@ -61,7 +61,7 @@ export class OciBucket {
       ...(etag !== undefined && (etag === absent ? { "if-none-match": "*" } : { "if-match": etag })),
       ...given,
     };
-    const request = { url: this.#objectUrl(name), method: "PUT", headers, body };
+    const request = { ...this.#address(name), method: "PUT", headers, body };
     const result = await this.#client.call(request, [404, 409, 412]);
     if (result.kind !== "done") return result;
     if (result.value.status < 300) return this.#etagOf(result.value, name);
@@ -72,25 +72,27 @@ export class OciBucket {
   delete(name: string, etag?: string): Promise<StoreResult<RestAnswer>> {
     const headers = etag === undefined ? {} : { "if-match": etag };
     const expected = etag === undefined ? [404] : [404, 412];
-    return this.#client.call({ url: this.#objectUrl(name), method: "DELETE", headers }, expected);
+    return this.#client.call({ ...this.#address(name), method: "DELETE", headers }, expected);
   }
 
   /** The names that start with `prefix`, without it. */
   list(prefix: string): Promise<StoreResult<readonly string[]>> {
     return allPages(async (start) => {
       const query = `limit=1000&prefix=${encodeURIComponent(prefix)}${start && `&start=${encodeURIComponent(start)}`}`;
-      const result = await this.#client.call({ url: new URL(`${this.#objects}?${query}`) });
+      const result = await this.#client.call({ url: new URL(`?${query}`, this.#objects) });
       if (result.kind !== "done") return result;
       const page = parseDocument(result.value.body);
       const objects = memberAt(page, "objects");
-      if (!Array.isArray(objects)) return failed(`${this.#objects} did not answer with a list of objects`);
+      if (!Array.isArray(objects)) return failed(`${this.#objects.href} did not answer with a list of objects`);
       const items = objects.map((object) => textAt(object, "name").slice(prefix.length));
       return done({ items, next: textAt(page, "nextStartWith") });
     });
   }
 
-  #objectUrl(name: string): URL {
-    return new URL(`${this.#objects}/${encodeURIComponent(name)}`);
+  /** The path keeps segments such as `.`, as Terraform's does. */
+  #address(name: string): LiteralUrl {
+    const path = `${this.#objects.pathname}/${name.split("/").map(encodeURIComponent).join("/")}`;
+    return { url: new URL(path, this.#objects), path };
   }
 
   #etagOf({ headers }: RestAnswer, name: string): StoreResult<string> {

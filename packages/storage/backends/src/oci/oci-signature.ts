@@ -13,30 +13,22 @@ export interface OciCredentials {
 }
 
 /**
- * The headers of `request`, with a date and a signature ("Request Signatures" in Oracle's API documentation). Only the
- * body of a `POST` is signed: uploads of objects are exempt.
+ * The headers of `request`, with a date and a signature ("Request Signatures" in Oracle's API documentation). The only
+ * `POST` is that for a token, whose signature covers the body and not the host. The body of an upload is exempt.
  */
 export function signedHeaders(
-  { method = "GET", url, headers = {}, body = "" }: HttpRequest,
-  { keyId, key }: OciCredentials,
+  { method = "GET", url, path = url.pathname + url.search, headers = {}, body = "" }: HttpRequest,
+  { keyId, key }: Pick<OciCredentials, "keyId" | "key">,
   now: Date = new Date(),
 ): Readonly<Record<string, string>> {
   const date = now.toUTCString();
-  const added = {
-    date,
-    ...(method === "POST" && { "x-content-sha256": createHash("sha256").update(body).digest("base64") }),
-  };
-  const signed = Object.entries({
-    date,
-    "(request-target)": `${method.toLowerCase()} ${url.pathname}${url.search}`,
-    host: url.host,
-    "opc-obo-token": headers["opc-obo-token"],
-    ...(method === "POST" && {
-      "content-length": String(Buffer.byteLength(body)),
-      "content-type": headers["content-type"],
-      "x-content-sha256": added["x-content-sha256"],
-    }),
-  }).filter(([, value]) => value !== undefined);
+  const digest = method === "POST" && { "x-content-sha256": createHash("sha256").update(body).digest("base64") };
+  const covered = digest
+    ? { "content-length": String(Buffer.byteLength(body)), "content-type": headers["content-type"], ...digest }
+    : { host: url.host, "opc-obo-token": headers["opc-obo-token"] };
+  const signed = Object.entries({ date, "(request-target)": `${method.toLowerCase()} ${path}`, ...covered }).filter(
+    ([, value]) => value !== undefined,
+  );
   const text = signed.map(([name, value]) => `${name}: ${value}`).join("\n");
   const fields = {
     version: "1",
@@ -46,7 +38,7 @@ export function signedHeaders(
     signature: sign("sha256", Buffer.from(text), key).toString("base64"),
   };
   const parameters = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);
-  return { ...headers, ...added, authorization: `Signature ${parameters.join(",")}` };
+  return { ...headers, date, ...digest, authorization: `Signature ${parameters.join(",")}` };
 }
 
 /** `source` names where the text is from. */
