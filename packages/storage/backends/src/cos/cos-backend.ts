@@ -26,8 +26,7 @@ function cosBackend(connection: Connection): Backend {
     async workspaces() {
       // No slash is added, so that a policy that admits Terraform's listing admits this one.
       const keys = await new CosBucket(connection).list(normalized(settings.prefix));
-      if (keys.kind !== "done")
-        return { value: [defaultWorkspace], diagnostics: [problem(keys.message)], isDenied: keys.kind === "denied" };
+      if (keys.kind !== "done") return { value: [defaultWorkspace], diagnostics: [problem(keys.message)] };
       const names = keys.value.flatMap((key) => workspaceAt(key, settings) ?? []);
       return { value: [defaultWorkspace, ...names.sort(compareStrings)], diagnostics: [] };
     },

@@ -22,7 +22,7 @@ export interface LockPlace {
 }
 
 /** Another run has the tag for three requests, so it is worth a short wait even without `-lock-timeout`. */
-const tagWaitsMs = [100, 300, 600, 1000];
+const tagWaitsMs = [0, 100, 300, 600, 1000];
 
 /**
  * The lock is an object, and its ID is that object's MD5. A run writes it only while it has the tag and has seen that
@@ -66,21 +66,48 @@ export class CosLocking implements StateLocking {
 
   /** The tag's value is an ID too. It removes a tag that a run has left without a lock. */
   async unlock(id: string): Promise<UnlockResult> {
-    const { bucket, key, tag } = this.#place;
+    if (id === this.#idWithoutTag) return this.#delete(id);
+    const { tag } = this.#place;
     const found = await this.holder();
     if (found.kind !== "done") return failed(found.message);
     if (id === tag.value && found.value === undefined) return asUnlock(await tag.delete());
-    if (found.value?.id !== id) return notHeld(id, found.value, this.#location);
-    // The holder may have been killed with the tag. It goes first, because after the lock it could be the next run's.
-    const untagged = id === this.#idWithoutTag ? done(undefined) : await tag.delete();
-    let isGone = false;
-    const deleted = await bucket.delete(key, async () => {
-      const now = await this.holder();
-      isGone = now.kind === "done" && now.value?.id !== id;
-      return now.kind === "done" && !isGone;
-    });
-    if (deleted.kind !== "done" && !isGone) return failed(deleted.message);
-    return untagged.kind === "done" ? { kind: "unlocked" } : failed(`${untagged.message}\n\n${this.#tagAdvice()}`);
+    return found.value?.id === id ? this.#breakLock(id) : notHeld(id, found.value, this.#location);
+  }
+
+  /**
+   * Several runs may break one lock at once, and without the tag the slower would delete the faster one's new lock.
+   * A tag that stays as long as the lock does is the holder's, who was killed with both.
+   */
+  async #breakLock(id: string): Promise<UnlockResult> {
+    const { tag } = this.#place;
+    for (const waitMs of tagWaitsMs) {
+      await setTimeout(waitMs);
+      const created = await tag.create();
+      if (created.kind !== "done") return failed(created.message);
+      if (created.value) break;
+      const refusal = await this.#checkHolder(id);
+      if (refusal !== undefined) return refusal;
+    }
+    const result = await this.#delete(id);
+    const deleted = await tag.delete();
+    return deleted.kind === "done" ? result : failed(`${deleted.message}\n\n${this.#tagAdvice()}`);
+  }
+
+  async #delete(id: string): Promise<UnlockResult> {
+    const refusal = await this.#checkHolder(id);
+    if (refusal !== undefined) return refusal;
+    const { bucket, key } = this.#place;
+    const deleted = await bucket.delete(key, async () => (await this.#checkHolder(id)) === undefined);
+    if (deleted.kind === "done") return { kind: "unlocked" };
+    const found = await this.holder();
+    return found.kind === "done" && found.value?.id !== id ? { kind: "unlocked" } : failed(deleted.message);
+  }
+
+  /** Undefined if the lock has this ID. */
+  async #checkHolder(id: string): Promise<UnlockResult | undefined> {
+    const found = await this.holder();
+    if (found.kind !== "done") return failed(found.message);
+    return found.value?.id === id ? undefined : notHeld(id, found.value, this.#location);
   }
 
   /**
@@ -88,7 +115,7 @@ export class CosLocking implements StateLocking {
    * counts as another's.
    */
   async #takeTag(): Promise<LockAttempt | undefined> {
-    for (const waitMs of [0, ...tagWaitsMs]) {
+    for (const waitMs of tagWaitsMs) {
       await setTimeout(waitMs);
       const refusal = await this.#refusal();
       if (refusal !== undefined) return refusal;
