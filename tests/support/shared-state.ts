@@ -170,6 +170,8 @@ export function loseFirstAnswers(): ReadonlySet<string> {
     const { method = "GET", url, body = "", headers } = request;
     const key = [method, url.href, headers?.["x-ms-lease-action"], Buffer.from(body).toString("base64")].join(" ");
     if (answer.kind !== "answer" || answer.status >= 300 || /GET|HEAD/.test(method) || lost.has(key)) return answer;
+    // No client can tell its own tag from another's. The tests of `cos` lose this answer themselves.
+    if (headers?.["x-tc-action"] === "CreateTag") return answer;
     lost.add(key);
     discardBody(answer);
     return { kind: "httpProblem", message: "EOF", attempts: 1, isTemporary: true };

@@ -12,6 +12,8 @@ export interface ContractSubject {
   configure(name: string): { readonly files: Readonly<Record<string, string>>; readonly env?: Environment };
   /** For a backend that the usual Terraform lacks. */
   readonly terraform?: { readonly program: string; readonly needs: string; readonly isInstalled: boolean };
+  /** The service has no conditional writes, so `StateManager` guards them. */
+  readonly lacksConditions?: boolean;
 }
 
 /** Initialize a directory and open its backend, as a new process would. */
@@ -45,13 +47,14 @@ export function describeStoreContract(subject: ContractSubject): void {
   }
 
   describe("the store contract", () => {
-    it("replaces only the snapshot that it last read or wrote", async () => {
+    it("replaces only the snapshot that it last read or wrote, or says that it cannot", async () => {
       const { open } = await setUp();
       const [{ store: first }, { store: second }, { store: unread }] = [await open(), await open(), await open()];
       await first.read();
       await second.read();
       expect(await first.write(snapshot(1))).toEqual([]);
-      expect(first.writesConditionally).toBe(true);
+      expect(first.writesConditionally === true).toBe(subject.lacksConditions !== true);
+      if (subject.lacksConditions) return;
       expect(await second.write(snapshot(2))).toMatchObject(conflict);
       expect(await first.write(snapshot(3))).toEqual([]);
       expect(await second.write(snapshot(4))).toMatchObject(conflict);
