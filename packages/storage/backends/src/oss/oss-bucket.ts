@@ -45,7 +45,8 @@ export class OssBucket {
     const headers = {
       "content-md5": createHash("md5").update(body).digest("base64"),
       "content-type": "application/json",
-      ...(acl !== "" && { "x-oss-object-acl": acl }),
+      // As Terraform sends it. `x-oss-object-acl` could make a state public that is private today.
+      ...(acl !== "" && { "x-oss-acl": acl }),
       ...(encrypts && { "x-oss-server-side-encryption": "AES256" }),
     };
     return withoutValue(await this.#call(key, { method: "PUT", headers, body }, guard));
@@ -58,7 +59,7 @@ export class OssBucket {
   /** The whole keys of the objects that start with `prefix`. */
   list(prefix: string): Promise<StoreResult<readonly string[]>> {
     return allPages(async (marker) => {
-      const query = { "max-keys": "1000", ...(prefix !== "" && { prefix }), ...(marker !== "" && { marker }) };
+      const query = { "max-keys": "1000", prefix, ...(marker !== "" && { marker }) };
       const result = await this.#call("", { method: "GET", query });
       if (result.kind !== "done") return result;
       const page = result.value.body.toString();

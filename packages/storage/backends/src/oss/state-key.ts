@@ -13,7 +13,7 @@ export function stateKey({ prefix, key }: StateLayout, workspace: string): strin
   return path.posix.join(prefix, workspace === defaultWorkspace ? "" : workspace, key);
 }
 
-/** What the keys of all workspaces start with. */
+/** Where workspaces are listed. Without a prefix nothing is found there, so other roots' folders are no workspaces. */
 export function stateFolder({ prefix }: StateLayout): string {
-  return path.posix.join("/", prefix, "/").slice(1);
+  return path.posix.normalize(`${prefix}/`);
 }
