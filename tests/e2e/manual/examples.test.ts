@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { codeBlocks, repository } from "../../manual/repository.js";
+import { codeBlocks, read, repository } from "../../manual/repository.js";
 import { startHttpStateServer } from "../../support/http-state-server.js";
 import { newUser } from "../../support/installed-command.js";
 import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
@@ -26,6 +26,16 @@ it("the tutorial works as it is written", async () => {
 it("the README shows the output of `why` that the tutorial checks", () => {
   const [why] = codeBlocks("README.md", "text");
   expect(codeBlocks("docs/getting-started/tutorial.md", "text")).toContain(why);
+});
+
+it("the README's TypeScript applies in the project that it starts", async () => {
+  const box = sandbox();
+  const shell = shellIn(box);
+  await shell(/landform new [^`]+/.exec(read("README.md"))?.[0]);
+  box.write({ "infra/servers.tf.ts": codeBlocks("README.md", "ts").join("") });
+  const printed = await shell("cd infra && landform init && landform apply -auto-approve");
+  expect(printed).toMatch(/^blog = "https:\/\/blog-[a-z-]+\.example\.com"$/m);
+  expect(printed).toMatch(/^shop = "https:\/\/shop-[a-z-]+\.example\.com"$/m);
 });
 
 it("the examples pass lint", async () => {
