@@ -5,7 +5,9 @@ import { checkAnchors } from "./check-anchors.js";
 import { forgeAnchor, repositoryLinks } from "./links.js";
 import { sidebar } from "./navigation.js";
 import { repository, topPages } from "./pages.js";
+import { writeRedirects } from "./redirects.js";
 import { searchOptions } from "./search.js";
+import { wideTables } from "./wide-tables.js";
 
 const isPublished = (name: string) => name === "docs" || topPages.includes(name);
 
@@ -37,7 +39,7 @@ export default defineConfig({
     anchor: { slugify: forgeAnchor },
     // Forges do not read "{...}" as the attributes of an element.
     attrs: { disable: true },
-    config: (markdown) => markdown.use(repositoryLinks, process.env.SITE_SOURCE_URL),
+    config: (markdown) => markdown.use(repositoryLinks, process.env.SITE_SOURCE_URL).use(wideTables),
   },
   themeConfig: {
     nav: [
@@ -55,5 +57,9 @@ export default defineConfig({
     // The search index is one large chunk, which loads on the first search.
     build: { chunkSizeWarningLimit: 2000 },
   },
-  buildEnd: ({ outDir, site }) => checkAnchors(outDir, site.base),
+  buildEnd({ outDir, site }) {
+    // The check comes first, so that a link to an old address counts as dead.
+    checkAnchors(outDir, site.base);
+    writeRedirects(outDir, site.base);
+  },
 });

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { workspacePackages } from "../../scripts/workspace.mjs";
+import { movedPages } from "../../site/.vitepress/moved-pages.js";
 import { keywords } from "../../site/.vitepress/search-keywords.js";
 import { filesBelow, read, repository } from "./repository.js";
 
@@ -65,6 +66,12 @@ it.each(["docs", "docs/contributing/decisions"])("the index of %s lists every pa
     .map((page) => path.relative(folder, page))
     .filter((page) => page !== "index.md" && !page.includes("decisions/") && !index.includes(`(${page})`));
   expect(unlisted).toEqual([]);
+});
+
+it("each page that has moved leads to a page that exists", () => {
+  const exists = (page: string) => pages.includes(`docs/${page}.md`);
+  expect(Object.keys(movedPages).filter(exists)).toEqual([]);
+  expect(Object.values(movedPages).filter((page) => !exists(page))).toEqual([]);
 });
 
 it("the search has keywords only for pages that exist", () => {

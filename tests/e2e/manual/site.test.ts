@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
+import { movedPages } from "../../../site/.vitepress/moved-pages.js";
 import { repository } from "../../manual/repository.js";
 import { haveBrowser, useBrowser } from "../../support/browser.js";
 
@@ -32,6 +33,7 @@ const questions = {
   "secrets are stored in plaintext in the state file": "guides/encryption",
   "apply partially succeeded and left orphaned resources": "guides/recovery",
   "using output from a different state": "guides/many-states",
+  "inconsistent final plan": "guides/troubleshooting",
   "upgrade provider version": "guides/upgrading-modules-and-providers",
 };
 
@@ -91,6 +93,32 @@ describe.skipIf(!haveBrowser || !isBuilt)('the site (needs Chromium, and "npm ci
     const colours = await Promise.all(["-replicas", "+replicas", "stage"].map(colourOf));
     expect(new Set(colours).size).toBe(3);
   });
+
+  it("leads from each old address to the page that has its subject now", async () => {
+    const { page } = await openSite();
+    for (const [old, want] of Object.entries(movedPages)) {
+      await page.goto(`http://localhost/docs/${old}.html#a-heading`, { waitUntil: "commit" });
+      await page.waitForURL((url) => url.pathname === `/docs/${want}.html`);
+      await page.locator(".vp-doc h1").waitFor();
+    }
+  });
+
+  it("has no decision record in its navigation", async () => {
+    const { page } = await openSite();
+    expect(await page.locator('.VPSidebar a[href*="/contributing/"]').count()).toBeGreaterThan(0);
+    expect(await page.locator('a[href*="/decisions/"]').count()).toBe(0);
+  });
+
+  it.each(["guides/troubleshooting", "reference/known-differences", "reference/benchmarks", "reference/backends/s3"])(
+    "shows every cell of the tables in %s on a phone",
+    async (name) => {
+      const { page } = await openSite(390);
+      await page.goto(`http://localhost/docs/${name}.html`, { waitUntil: "networkidle" });
+      const tables = page.locator(".vp-doc table");
+      const hiddenWidths = await tables.evaluateAll((all) => all.map((each) => each.scrollWidth - each.clientWidth));
+      expect(Math.max(...hiddenWidths)).toBe(0);
+    },
+  );
 
   it("fits the width of a phone, and has the navigation in a menu", async () => {
     const { page } = await openSite(390);
