@@ -14,3 +14,10 @@ it.each([
   const [copy, ...earlier] = copiesIn(["copy-1-aaaaaa2ffffff1-plain-head", "copy-2-bbbbbb0ffffff2-plain-head"]);
   expect(describeLifetime({ copy, head: { operation }, isDeletable }, earlier)).toBe(want);
 });
+
+it("promises no number of edits for the first copy of a series, which outlasts the others", () => {
+  const [, first] = copiesIn(["copy-1-aaaaaa2ffffff1-plain-head", "copy-2-bbbbbb0ffffff2-plain-head"]);
+  expect(describeLifetime({ copy: first, head: { operation: "state mv" }, isDeletable: true }, [])).toBe(
+    "This copy is deleted after 30 days. Later edits can delete it sooner.",
+  );
+});

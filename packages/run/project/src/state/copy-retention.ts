@@ -67,10 +67,10 @@ export function leadsTo({ before, after }: CopyHead, digest: string): boolean {
 
 /** Tell the user how long a new copy stays. */
 export function describeLifetime({ copy, head, isDeletable }: OwnCopy, earlier: readonly CopyObjects[]): string {
-  const edits = startsSeries(copy) ? "series of edits" : "edits";
-  const lifetime = isDeletable
-    ? `This copy is deleted after ${lifetimeDays} days, or after ${mostCopies} more ${edits}.`
-    : "This copy stays, because these credentials may not delete it.";
+  const expiry = startsSeries(copy)
+    ? `This copy is deleted after ${lifetimeDays} days. Later edits can delete it sooner.`
+    : `This copy is deleted after ${lifetimeDays} days, or after ${mostCopies} more edits.`;
+  const lifetime = isDeletable ? expiry : "This copy stays, because these credentials may not delete it.";
   const first = startsSeries(copy) || isRestore(head) ? undefined : earlier.filter(isComplete).find(startsSeries);
   return first === undefined ? lifetime : `${lifetime} Copy ${first.id} undoes this whole series of edits.`;
 }
