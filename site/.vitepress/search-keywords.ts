@@ -71,7 +71,7 @@ export const keywords: Readonly<Record<string, string>> = {
   "guides/library": "api sdk programmatically embed javascript node automation",
   "guides/typescript": "typescript javascript programming language instead of hcl pulumi",
   "guides/writing-a-provider": "create build develop own custom provider plugin rest api",
-  "guides/troubleshooting": "error debug verbose trace logs logging tf_log bug",
+  "guides/troubleshooting": "error debug verbose trace logs logging tf_log bug cycle inconsistent final plan",
   "guides/secrets": "sensitive output value secret show print view reveal unmask hide mask redact logs nonsensitive",
   "reference/dialects": "version pin required_version tfenv manager multiple versions newer older opentofu",
 };

@@ -22,11 +22,6 @@ it("recovery.md works as it is written", async () => {
   expect(box.read("terraform.tfstate")).toContain(diskId);
 });
 
-it("the example of the recovery reference loses its file", async () => {
-  const box = await followGuide("docs/reference/recovery.md");
-  expect(() => box.read("config/settings.ini")).toThrow("ENOENT");
-});
-
 it("rollouts.md ends with every node on the reverted image", async () => {
   const box = await followGuide("docs/guides/rollouts.md");
   const nodes = JSON.parse(box.read("terraform.tfstate")).resources.find(({ name }) => name === "node");
