@@ -1,5 +1,6 @@
 // A backend's schema has the arguments of all releases of a tool. What a release reads back has to have only its own.
 import {
+  asList,
   attributeOf,
   convert,
   isConversionError,
@@ -9,6 +10,7 @@ import {
   objectOf,
   objectValue,
   setOf,
+  setValue,
   string,
   type Type,
   type Value,
@@ -55,9 +57,20 @@ export function withCurrentTypes(json: unknown, wanted: Type | undefined): unkno
 }
 
 function select(given: TypedArguments, prefix: string, isKept: (path: string) => boolean): TypedArguments {
-  if (given.value.kind !== "known" || given.type.kind !== "object") return given;
+  if (given.value.kind !== "known") return given;
+  if (given.type.kind === "set")
+    return selectInBlock(given, given.type.element, (block) => select(block, prefix, isKept));
+  if (given.type.kind !== "object") return given;
   const kept = membersOf(given).filter(([name, { value }]) => value.kind !== "null" || isKept(prefix + name));
   return objectWith(kept.map(([name, member]) => [name, select(member, `${prefix}${name}.`, isKept)]));
+}
+
+/** A nested block that may occur once is a set of one object. */
+function selectInBlock(given: TypedArguments, type: Type, selectIn: (block: TypedArguments) => TypedArguments) {
+  const [value] = asList(given.value);
+  if (value === undefined || type.kind !== "object") return given;
+  const block = selectIn({ value, type });
+  return { value: setValue(block.type, [block.value]), type: setOf(block.type) };
 }
 
 function changeMember(given: TypedArguments, changed: string, change: (member: TypedArguments) => TypedArguments) {
