@@ -1,5 +1,6 @@
 // Each backend's server behind a recorder. A starter returns `requests`, `env`, `close()`, and for the state called `name`:
 // `block(name)`, and `keys(name)` for all that is stored. Names start with "root", which the kinds show as NAME.
+// `terraform` names the reference where the usual one lacks the backend.
 import { servers } from "../../tests/kit/backends.mjs";
 import { backendBlock } from "../../tests/kit/servers/loopback.mjs";
 import { startMoto } from "../../tests/kit/servers/moto.mjs";
@@ -16,6 +17,12 @@ export const backends = {
   kubernetes: startKubernetes,
   http: startHttp,
   pg: startPg,
+  oci: async () => ({
+    ...(await startStandIn("oci")),
+    terraform: process.env.LANDFORM_TERRAFORM_1_15 ?? "terraform-1.15",
+  }),
+  oss: () => startStandIn("oss"),
+  cos: () => startStandIn("cos"),
 };
 
 /** `text` without what differs from run to run. */
@@ -161,6 +168,20 @@ async function startHttp() {
   return behind(recorder, server, {
     ...server.at(recorder.url),
     keys: async (name) => [...server.states.keys(), ...server.locks.keys()].filter((key) => key.includes(name)),
+  });
+}
+
+/** Our own stand-ins note their requests themselves. */
+async function startStandIn(type) {
+  const server = await servers[type]();
+  const { objects, rows = new Map() } = server;
+  const requests = [];
+  const note = (line) => void requests.push(line);
+  if (type === "oss") server.intercept = note;
+  else server.faults.before = ({ line }) => note(line);
+  return behind({ requests, close: () => {} }, server, {
+    block: server.block,
+    keys: async (name) => [...objects.keys(), ...rows.keys()].filter((key) => key.includes(name)),
   });
 }
 

@@ -46,7 +46,11 @@ for (const name of options.backend) {
   const observed = {};
   try {
     for (const mode of Object.keys(modes))
-      observed[mode] = await observe(backend, mode, runWith(mode === "terraform" ? "terraform" : landform));
+      observed[mode] = await observe(
+        backend,
+        mode,
+        runWith(mode === "terraform" ? (backend.terraform ?? "terraform") : landform),
+      );
   } finally {
     await backend.close();
   }

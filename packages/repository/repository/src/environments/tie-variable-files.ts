@@ -60,6 +60,7 @@ const backendSettings = new Set(
     azurerm:
       "resource_group_name storage_account_name container_name subscription_id tenant_id client_id client_secret sas_token use_azuread_auth use_msi use_oidc",
     gcs: "prefix credentials impersonate_service_account",
+    oss: "tablestore_endpoint tablestore_instance_name tablestore_table security_token sts_endpoint assume_role_role_arn",
     http: "address lock_address unlock_address lock_method unlock_method username password",
     remote: "hostname organization workspaces",
     consul: "path scheme datacenter access_token",

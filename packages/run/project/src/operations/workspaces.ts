@@ -35,7 +35,7 @@ export async function deleteWorkspace(
 }
 
 /** The backends that can delete the state of their default workspace. */
-const withDeletableDefault: readonly string[] = ["local", "s3", "gcs", "azurerm", "consul", "oci"];
+const withDeletableDefault: readonly string[] = ["local", "s3", "gcs", "azurerm", "oci", "oss", "cos", "consul"];
 
 /**
  * Delete the project's own state with its journals and copies, if it records nothing: no resource, no output, and no

@@ -34,6 +34,7 @@ const printable = new Set(
     azurerm: "storage_account_name container_name resource_group_name subscription_id environment",
     gcs: "prefix storage_custom_endpoint",
     oci: "auth config_file_profile",
+    oss: "tablestore_endpoint tablestore_instance_name tablestore_table",
     http: "address lock_address unlock_address lock_method unlock_method update_method",
     remote: "hostname organization",
     consul: "path scheme datacenter",
