@@ -3,7 +3,7 @@ import type { MarkdownRenderer } from "vitepress";
 type Token = ReturnType<MarkdownRenderer["parse"]>[number];
 
 /** How many characters fit side by side in a table on a phone. */
-const phoneWidth = 44;
+const phoneWidth = 42;
 /** A cell of prose is hard to read if it wraps at fewer characters. */
 const narrowestProse = 18;
 
