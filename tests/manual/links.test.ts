@@ -53,11 +53,13 @@ it("every page and heading that landform's messages and comments name exists", (
   expect(links.filter((link) => isDead(link, "README.md"))).toEqual([]);
 });
 
-it("pages for users do not link to source or test files", () => {
-  const isCode = (link: string) => /\.\.\/(?:packages|providers|tests|scripts|bench|oracles)\b/.test(link);
-  const forUsers = pages.filter((page) => !page.startsWith("docs/contributing/"));
+it.each([
+  { target: "source or test files", pattern: /\.\.\/(?:packages|providers|tests|scripts|bench|oracles)\b/ },
+  { target: "decision records", pattern: /contributing\/decisions\b/ },
+])("pages for users do not link to $target", ({ pattern }) => {
+  const forUsers = ["README.md", ...pages.filter((page) => !page.startsWith("docs/contributing/"))];
   const links = forUsers.flatMap((page) => relativeLinksOf(page).map((link) => `${page}: ${link}`));
-  expect(links.filter(isCode)).toEqual([]);
+  expect(links.filter((link) => pattern.test(link))).toEqual([]);
 });
 
 it.each(["docs", "docs/contributing/decisions"])("the index of %s lists every page", (folder) => {
