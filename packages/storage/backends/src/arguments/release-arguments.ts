@@ -65,10 +65,10 @@ function select(given: TypedArguments, prefix: string, isKept: (path: string) =>
   return objectWith(kept.map(([name, member]) => [name, select(member, `${prefix}${name}.`, isKept)]));
 }
 
-/** A nested block that may occur once is a set of one object. */
+/** A nested block that may occur once is a set of one object. Larger sets, which only state stores have, stay whole. */
 function selectInBlock(given: TypedArguments, type: Type, selectIn: (block: TypedArguments) => TypedArguments) {
-  const [value] = asList(given.value);
-  if (value === undefined || type.kind !== "object") return given;
+  const [value, ...others] = asList(given.value);
+  if (value === undefined || others.length > 0 || type.kind !== "object") return given;
   const block = selectIn({ value, type });
   return { value: setValue(block.type, [block.value]), type: setOf(block.type) };
 }
