@@ -23,6 +23,15 @@ describe("stateLocation", () => {
     expect(isSameLocation(at(type, own, "other"), at(type, read, workspace))).toBe(false);
   });
 
+  it.each([
+    ["oss", { prefix: "" }, "w/k"],
+    ["oss", { prefix: null }, "env:/w/k"],
+    ["oci", { workspace_key_prefix: "" }, "w/k"],
+    ["oci", { workspace_key_prefix: null }, "tf-state-env/w/k"],
+  ])("tells an empty prefix from none in %s with %j", (type, prefix, want) =>
+    expect(JSON.parse(at(type, { bucket: "b", key: "k", ...prefix }, "w").key).at(-1)).toBe(want),
+  );
+
   // Reviews store digests of these keys.
   it.each([
     ["s3", { bucket: "b", key: "k" }, '["s3","b","env:/w/k"]'],

@@ -36,10 +36,14 @@ export function stateLocation(address: StateAddress): StateLocation | undefined 
     if (value?.kind === "unknown") isKnown = false;
     return value?.kind === "known" && value.type.kind === "string" ? asString(value) : "";
   };
+  const isEmpty = (name: string): boolean => {
+    const value = memberOf(config, name);
+    return value?.kind === "known" && value.type.kind === "string" && asString(value) === "";
+  };
   const locator = locatorOf(address.type);
   if (locator === undefined && !isWhollyKnown(config)) return undefined;
   const whole = (): LocatedState => ({ names: [valueToJson(config, config.type), address.workspace] });
-  const { kind = address.type, names, server = "", file } = locator?.locate(text, address) ?? whole();
+  const { kind = address.type, names, server = "", file } = locator?.locate(text, address, isEmpty) ?? whole();
   if (!isKnown) return undefined;
   const key = JSON.stringify([kind, ...names]);
   return { key, server: server.replace(/^\w+:\/\/|\/$/g, ""), ...(file !== undefined && { file }) };

@@ -9,10 +9,14 @@ export interface StateLocator {
   readonly required?: Readonly<Record<string, string>>;
   /** Whether these arguments name no state until a workspace is selected. */
   readonly needsWorkspace?: (isSet: (...steps: readonly string[]) => boolean) => boolean;
-  /** `text` gives an argument, or a member of one. It is empty if that is absent. */
+  /**
+   * `text` gives an argument, or a member of one. It is empty if that is absent. `isEmpty` tells whether an argument is
+   * set to "", where that differs from its default.
+   */
   readonly locate: (
     text: (...steps: readonly string[]) => string,
     run: { readonly workspace: string; readonly directory: string; readonly env: ProcessEnvironment },
+    isEmpty: (name: string) => boolean,
   ) => LocatedState;
 }
 
