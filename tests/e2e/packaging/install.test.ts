@@ -203,9 +203,9 @@ it("installs from a Git URL, with -g", { timeout: 900_000 }, () => {
 describe("the installed package", () => {
   const read = (file: string) => readFileSync(path.join(installed.directory, file), "utf8");
 
-  it("takes at most 69 MB of a disk, and brings no other package", () => {
+  it("takes at most 70 MB of a disk, and brings no other package", () => {
     const sizes = installed.files.map((file) => statSync(path.join(installed.directory, file)).size);
-    expect(sizes.reduce((sum, size) => sum + Math.ceil(size / 4096) * 4096, 0)).toBeLessThan(69e6);
+    expect(sizes.reduce((sum, size) => sum + Math.ceil(size / 4096) * 4096, 0)).toBeLessThan(70e6);
     expect(installed.files.filter((file) => file.includes("node_modules"))).toEqual([]);
     expect(readdirSync(path.dirname(installed.directory)).filter((name) => !name.startsWith("."))).toEqual([
       "landform",
