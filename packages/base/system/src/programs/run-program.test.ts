@@ -48,6 +48,9 @@ describe("runProgram", () => {
 
   it.skipIf(!existsSync("/proc/self/fd"))("leaves no descriptor, child or listener (needs /proc)", async () => {
     const { signal } = new AbortController();
+    const children = () => readFileSync("/proc/thread-self/children", "utf8").match(/\d+/g) ?? [];
+    // Test files share this process, so an earlier one may have left a child.
+    const earlierChildren = children();
     const round = async () => {
       await runProgram("cat", [], { env, input: "x", signal });
       await runProgram("sh", ["x".repeat(3_000_000)], { env, input: "x", signal });
@@ -62,7 +65,7 @@ describe("runProgram", () => {
     const before = readdirSync("/proc/self/fd").length;
     for (let count = 0; count < 10; count++) await round();
     expect(readdirSync("/proc/self/fd").length).toBeLessThanOrEqual(before);
-    expect(readFileSync("/proc/thread-self/children", "utf8")).toBe("");
+    expect(children().filter((pid) => !earlierChildren.includes(pid))).toEqual([]);
     expect(getEventListeners(signal, "abort")).toEqual([]);
   });
 });
