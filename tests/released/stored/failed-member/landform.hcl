@@ -1,0 +1,4 @@
+lifecycle "terraform_data.node" {
+  rollout = 1
+  takes   = "5m"
+}

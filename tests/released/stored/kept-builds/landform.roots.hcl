@@ -1,0 +1,4 @@
+root "." {
+  for_each  = ["dev", "prod"]
+  workspace = each.key
+}
