@@ -43,18 +43,13 @@ const conditions = ["landform-source", ...defaultServerConditions.filter((name) 
 /** The cache of transformed modules would not notice a change to a text that a module inlines. */
 const uncached = (plugin: Plugin, inlinesText: (code: string) => boolean): Plugin => ({
   ...plugin,
-  configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) => (inlinesText(sourceCode) ? false : undefined));
+  configureVitest({ defineCacheKeyGenerator }) {
+    defineCacheKeyGenerator(({ sourceCode }) => (inlinesText(sourceCode) ? false : undefined));
   },
 });
 
 /** The limits only end a test that hangs, so they leave room for a busy machine. */
 const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: { timeout: 30_000 } } };
-
-/** The V8 of Node 20 optimizes code that a test then never runs again, which takes a fifth of a worker's time. */
-const execArgv = process.versions.v8.startsWith("11.")
-  ? ["--interrupt-budget=400000", "--max-inlined-bytecode-size-cumulative=100"]
-  : [];
 
 /** Files share the modules that their worker has loaded. */
 const sharedWorkers = { isolate: false, setupFiles: ["tests/measure-file.ts", "tests/reset-process.ts"] };
@@ -70,7 +65,6 @@ const project = (name: string, options: object) => ({
     exclude: [...defaultExclude, ...leftOutFiles],
     ...patience,
     ...sharedWorkers,
-    execArgv,
     tags: [long],
     ...options,
   },
@@ -88,7 +82,7 @@ export default defineConfig({
       new FileTimes(),
     ],
     coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     projects: [project("source", source), project("e2e", endToEnd), project("isolated", isolated)],
   },
 });

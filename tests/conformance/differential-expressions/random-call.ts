@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { quoted } from "./random-expression.js";
 
 // Calls of functions whose texts have a language of their own, with texts put together from its parts.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** A type constraint, and a constant expression to convert to it, which often fits. */
 export interface Conversion {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { functionCalls } from "./function-calls.js";
 import { randomHeredoc, randomTemplate } from "./random-template.js";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** What stands between the sequences of a template, as written in a quoted one and in a heredoc. */
 const texts = {

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
-import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
 import { open } from "landform";
 import { expect, it, onTestFinished } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
@@ -143,9 +143,36 @@ it.each([{ OTEL_TRACES_EXPORTER: "" }, { OTEL_SDK_DISABLED: "true" }])(
   },
 );
 
+const sampledParent = { TRACEPARENT: "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" };
+
+it.each([
+  { OTEL_TRACES_SAMPLER: "always_off", ...sampledParent, isSent: false },
+  { OTEL_TRACES_SAMPLER: "parentbased_always_off", isSent: false },
+  { OTEL_TRACES_SAMPLER: "parentbased_always_off", ...sampledParent, isSent: true },
+  { OTEL_TRACES_SAMPLER: "traceidratio", OTEL_TRACES_SAMPLER_ARG: "0", ...sampledParent, isSent: false },
+  { OTEL_TRACES_SAMPLER: "parentbased_traceidratio", OTEL_TRACES_SAMPLER_ARG: "0", isSent: false },
+  { OTEL_TRACES_SAMPLER: "traceidratio", OTEL_TRACES_SAMPLER_ARG: "half", isSent: true },
+])("samples by %o", async ({ isSent, ...sampling }) => {
+  const { requests, env } = await collector();
+  await sandbox(files).run(["validate"], { env: { ...env, ...sampling } });
+  expect(requests.length > 0).toBe(isSent);
+});
+
+it("takes the size of batches and the limits of attributes from the standard variables", async () => {
+  const { requests, env } = await collector();
+  const limits = { OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "1", OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT: "4" };
+  await sandbox(files).run(["validate"], { env: { ...env, ...asJson, ...limits } });
+  const spans = spansIn(requests);
+  expect(requests.length).toBeGreaterThan(1);
+  expect(spans).toHaveLength(requests.length);
+  expect(spans.find(({ name }) => name === "landform validate")?.attributes).toEqual([
+    { key: "landform.dialect", value: { stringValue: "tofu" } },
+  ]);
+});
+
 it("takes a program's own tracer in the library", async () => {
   const exporter = new InMemorySpanExporter();
-  const tracer = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).getTracer("test");
+  const tracer = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }).getTracer("test");
   const project = await open({ files, tracer });
   await project.plan();
   await project.close();

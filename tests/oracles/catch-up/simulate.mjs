@@ -114,7 +114,7 @@ async function settle() {
 }
 
 async function approveAll() {
-  for (let isWaiting = true; isWaiting; ) {
+  for (let isWaiting = true; isWaiting;) {
     await settle();
     isWaiting = false;
     for (const team of teams) {

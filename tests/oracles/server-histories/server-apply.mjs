@@ -111,7 +111,7 @@ export class ServerApply {
 
   /** Approve the runs that the server holds, until the client has ended. */
   async #attend(running) {
-    for (const deadline = performance.now() + patienceMs; performance.now() < deadline; ) {
+    for (const deadline = performance.now() + patienceMs; performance.now() < deadline;) {
       const result = await Promise.race([running, sleep(pollMs)]);
       if (result !== undefined) return result;
       const last = (await this.workspace.runs()).at(-1);

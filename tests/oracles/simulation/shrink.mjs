@@ -4,7 +4,7 @@ import { literal, removeNode } from "../../support/cloud/graph.mjs";
 /** Simplify `history` step by step, as long as the asynchronous `stillFails` holds. */
 export async function shrink(history, stillFails) {
   let smallest = history;
-  for (let last; last !== smallest; ) {
+  for (let last; last !== smallest;) {
     last = smallest;
     for (const simplify of simplifications(last)) {
       const candidate = structuredClone(smallest);

@@ -72,7 +72,7 @@ export async function applyInStages(applyWith, graph, requested, stages = []) {
     if (stage.code !== 0) return stage;
   }
   const staged = new Set(stages.flat());
-  for (let targets = []; ; ) {
+  for (let targets = []; ;) {
     for (const target of targets) staged.add(target);
     const stage = targets.length > 0 ? await apply(targets) : undefined;
     if (stage !== undefined && stage.code !== 0) return stage;

@@ -46,7 +46,7 @@ class Pool {
   /** The binary replies are frames: two lengths, a header and a body. */
   inspectReply(content, type) {
     if (type !== "application/octet-stream") return this.inspect(content);
-    for (let rest = content; rest.length > 0; ) {
+    for (let rest = content; rest.length > 0;) {
       const bodyStart = 8 + rest.readUInt32BE(0);
       const end = bodyStart + rest.readUInt32BE(4);
       this.inspect(rest.subarray(8, bodyStart));

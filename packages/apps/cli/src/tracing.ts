@@ -5,8 +5,9 @@ import { context, defaultTextMapGetter, ROOT_CONTEXT } from "@opentelemetry/api"
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { setGlobalErrorHandler, W3CTraceContextPropagator } from "@opentelemetry/core";
 import { defaultResource, detectResources, envDetector, resourceFromAttributes } from "@opentelemetry/resources";
-import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from "@opentelemetry/sdk-trace-base";
+import { BatchSpanProcessor, type SpanExporter, TracerProvider } from "@opentelemetry/sdk-trace";
 import type { CommandContext } from "./command.js";
+import { batchingOf, samplerOf, spanLimitsOf } from "./tracing-settings.js";
 
 type ExporterClass = new (options: { readonly userAgent: string }) => SpanExporter;
 
@@ -16,9 +17,6 @@ const exporters = new Map<string, () => Promise<{ readonly OTLPTraceExporter: Ex
   ["http/json", () => import("@opentelemetry/exporter-trace-otlp-http")],
   ["grpc", () => import("@opentelemetry/exporter-trace-otlp-grpc")],
 ]);
-
-/** A large plan makes spans faster than they are sent, and the standard queue of 2,048 would drop them. */
-const defaultQueueSize = 100_000;
 
 /** Run a command in a trace, and send the trace before returning. A trace that cannot be sent costs only a warning. */
 export async function withTrace(
@@ -55,16 +53,18 @@ function isFailure(exitCode: number): boolean {
   return exitCode !== 0 && exitCode !== 2;
 }
 
-async function createProvider(protocol: string, { dialect, env }: CommandContext): Promise<BasicTracerProvider> {
+async function createProvider(protocol: string, { dialect, env }: CommandContext): Promise<TracerProvider> {
   const load = exporters.get(protocol);
   if (load === undefined)
     return Promise.reject(`the OTLP protocol "${protocol}" is not one of ${[...exporters.keys()].join(", ")}.`);
   const { OTLPTraceExporter } = await load();
-  const queue = env.OTEL_BSP_MAX_QUEUE_SIZE ? {} : { maxQueueSize: defaultQueueSize };
-  return new BasicTracerProvider({
+  const exporter = new OTLPTraceExporter({ userAgent: userAgent(dialect, env) });
+  return new TracerProvider({
     resource: defaultResource()
       .merge(resourceFromAttributes({ "service.name": "landform", "service.version": landformVersion }))
       .merge(detectResources({ detectors: [envDetector] })),
-    spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter({ userAgent: userAgent(dialect, env) }), queue)],
+    sampler: samplerOf(env),
+    spanLimits: spanLimitsOf(env),
+    spanProcessors: [new BatchSpanProcessor({ exporter, ...batchingOf(env) })],
   });
 }

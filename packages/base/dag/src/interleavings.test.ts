@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { GraphDraft } from "./draft.js";
 import type { Graph } from "./graph.js";

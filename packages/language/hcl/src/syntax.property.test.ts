@@ -1,6 +1,6 @@
 // @module-tag long
 import type { Diagnostic, SourcePosition, SourceRange } from "@landform/diagnostics";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { appendLineTo, applyEdits, removeItem } from "./edit/text-edits.js";
 import { formatSource } from "./format/format.js";

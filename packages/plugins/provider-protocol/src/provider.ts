@@ -131,10 +131,7 @@ export interface ValidateResourceRequest extends TypedConfigRequest {
 
 /** Why a provider cannot answer until a later plan. Names as in plan JSON. */
 export type ProviderDeferredReason =
-  | "unknown"
-  | "resource_config_unknown"
-  | "provider_config_unknown"
-  | "absent_prereq";
+  "unknown" | "resource_config_unknown" | "provider_config_unknown" | "absent_prereq";
 export interface DeferrableRequest {
   readonly deferralAllowed?: boolean;
 }

@@ -57,8 +57,7 @@ function formatted(digits: string): string {
 }
 
 type Parsed =
-  | { readonly kind: "digits"; readonly digits: string }
-  | { readonly kind: "problem"; readonly message: string };
+  { readonly kind: "digits"; readonly digits: string } | { readonly kind: "problem"; readonly message: string };
 
 /** As the uuid library of HashiCorp. */
 function parseStrictly(id: string): Parsed {

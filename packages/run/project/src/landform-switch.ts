@@ -5,12 +5,7 @@ import { attempt, directoriesUpwards, readIfPresent } from "./evidence-files.js"
 import type { Project } from "./project.js";
 
 type SettingName =
-  | "conditionalReplacements"
-  | "exact"
-  | "readParallelism"
-  | "recovery"
-  | "rounds"
-  | "separateModuleFolders";
+  "conditionalReplacements" | "exact" | "readParallelism" | "recovery" | "rounds" | "separateModuleFolders";
 
 /** A setting of the nearest `landform.hcl` that has it, in the root module or above. */
 export async function landformSwitch<Name extends SettingName>(

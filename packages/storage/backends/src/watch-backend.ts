@@ -74,7 +74,7 @@ function watchLocking(locking: StateLocking, watchdog: Watchdog): StateLocking {
     endsWithProcess: locking.endsWithProcess === true,
     tryLock: (info) => watchdog.watch(() => locking.tryLock(info), failed),
     unlock: (id, options) => watchdog.watch(() => locking.unlock(id, options), failed),
-    ...(holder && { holder: () => watchdog.watch(holder.bind(locking), failed) }),
+    ...(holder && { holder: () => watchdog.watch(() => holder.call(locking), failed) }),
     ...(confirm && { confirm: () => watchdog.watch(confirm.bind(locking), () => "unknown" as const) }),
   };
 }

@@ -3,8 +3,7 @@ import { type HttpAnswer, type HttpProblem, saveBody } from "@landform/http";
 
 /** A module's package is named by its host only: the rest of a URL from a registry can be a credential. */
 export type Download =
-  | { readonly kind: "provider"; readonly provider: Provider }
-  | { readonly kind: "module"; readonly host: string };
+  { readonly kind: "provider"; readonly provider: Provider } | { readonly kind: "module"; readonly host: string };
 
 /** How much of a package has arrived over HTTP. */
 export interface DownloadProgress {

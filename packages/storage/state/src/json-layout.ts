@@ -15,7 +15,7 @@ export function compactJson(json: string): string {
   if (!looseWhitespace.test(json)) return escapeHtml(json);
   let done = "";
   let copiedTo = 0;
-  for (let position = 0; position < json.length; ) {
+  for (let position = 0; position < json.length;) {
     const code = json.charCodeAt(position);
     if (code === 0x22) {
       position = endOfString(json, position);

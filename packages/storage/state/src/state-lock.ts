@@ -58,7 +58,7 @@ export async function releaseStateLock(
 async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOptions): Promise<LockAttempt> {
   const ended = options.timeoutMs > 0 ? timeoutSignal(options.timeoutMs, options.signal) : undefined;
   let namedId: string | undefined;
-  for (let delayMs = firstDelayMs; ; ) {
+  for (let delayMs = firstDelayMs; ;) {
     const attempt = await tryOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;

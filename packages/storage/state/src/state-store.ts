@@ -152,5 +152,4 @@ export type LockAttempt =
   | { readonly kind: "failed"; readonly message: string };
 
 export type UnlockResult =
-  | { readonly kind: "unlocked" }
-  | { readonly kind: "failed"; readonly message: string; readonly holder?: LockInfo };
+  { readonly kind: "unlocked" } | { readonly kind: "failed"; readonly message: string; readonly holder?: LockInfo };

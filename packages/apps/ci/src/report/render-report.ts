@@ -114,7 +114,7 @@ export function linesThatFit(text: string, room: number): string {
 
 /** Render the plans in at most `room` bytes. The renderer limits characters, so this retries with lower limits. */
 function plansThatFit(plans: readonly ReviewedPlan[], room: number): readonly string[] {
-  for (let maxLength = room; maxLength >= leastPlanLength; ) {
+  for (let maxLength = room; maxLength >= leastPlanLength;) {
     const text = renderSharedChanges(plans, maxLength);
     const size = Buffer.byteLength(text);
     if (size <= room) return [text];

@@ -42,12 +42,4 @@ export interface ReportEntry {
  * `held back` is the server's word for a workspace that is skipped because one that it depends on has failed.
  */
 export type ReportOutcome =
-  | "pending"
-  | "planned"
-  | "waiting"
-  | "applied"
-  | "needs approval"
-  | "denied"
-  | "failed"
-  | "skipped"
-  | "held back";
+  "pending" | "planned" | "waiting" | "applied" | "needs approval" | "denied" | "failed" | "skipped" | "held back";

@@ -10,7 +10,7 @@ export function inRunOrder(components: readonly Component[], isReversed: boolean
   );
   const awaited = groupBy(edges, ({ from }) => from);
   const ordered: Component[] = [];
-  for (let left = components; left.length > 0; ) {
+  for (let left = components; left.length > 0;) {
     const waiting = new Set(left.map(({ name }) => name));
     const ready = left.filter(({ name }) => !awaited.get(name)?.some(({ to }) => waiting.has(to)));
     const round = new Set(ready.length > 0 ? ready : left);

@@ -46,7 +46,7 @@ export class GitHubApi {
   async list<R extends Route>(route: R, args: Arguments<R>): Promise<unknown[]> {
     const items: unknown[] = [];
     const request = this.#request(route, { ...args, per_page: 100 });
-    for (let url: string | undefined = request.url; url !== undefined; ) {
+    for (let url: string | undefined = request.url; url !== undefined;) {
       const answer = await this.connection.send({ ...request, url });
       items.push(...decode(listSchema, jsonOf(answer)));
       url = /<([^<>]+)>;\s*rel="next"/.exec(answer.headers.get("link") ?? "")?.[1];

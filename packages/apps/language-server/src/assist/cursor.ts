@@ -130,7 +130,7 @@ export function endsOperand(item: readonly Token[]): boolean {
 /** The expression before the dot that ends `item`: `a.b[0]` in `1 + a.b[0].`. */
 export function sourceBeforeDot(item: readonly Token[], document: Document): Expression | undefined {
   let first = item.length - 1;
-  for (let wantsOperand = true; wantsOperand && first > 0; ) {
+  for (let wantsOperand = true; wantsOperand && first > 0;) {
     const token = item[--first];
     if (token !== undefined && isCloser(token)) wantsOperand = endsOperand(item.slice(0, --first));
     else if (item[first - 1]?.kind === "dot") first--;

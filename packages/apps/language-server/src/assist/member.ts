@@ -53,15 +53,7 @@ export interface Member extends Shape {
 
 export type TypedContent = "managed" | "data" | "ephemeral" | "action" | "list";
 type Content =
-  | TypedContent
-  | "provider"
-  | "mock"
-  | "module"
-  | "variables"
-  | "backend"
-  | "provisioner"
-  | "lint"
-  | "dynamic";
+  TypedContent | "provider" | "mock" | "module" | "variables" | "backend" | "provisioner" | "lint" | "dynamic";
 
 export async function resolved(member: Member): Promise<Member> {
   const { resolve, ...known } = member;

@@ -17,10 +17,7 @@ import type { Workspace } from "../workspace/workspace.js";
 
 /** The `provider` block is left out, because its validation may depend on variables that only the terminal has. */
 type Validation =
-  | "validateResourceConfig"
-  | "validateDataSourceConfig"
-  | "validateEphemeralConfig"
-  | "validateActionConfig";
+  "validateResourceConfig" | "validateDataSourceConfig" | "validateEphemeralConfig" | "validateActionConfig";
 
 /** Answers in place of a provider. */
 export type Validator = (

@@ -5,14 +5,7 @@ import type { Position, Range } from "vscode-languageserver";
 import { URI } from "vscode-uri";
 
 export type DocumentKind =
-  | "configuration"
-  | "variables"
-  | "test"
-  | "query"
-  | "landform"
-  | "roots"
-  | "terragrunt"
-  | "other";
+  "configuration" | "variables" | "test" | "query" | "landform" | "roots" | "terragrunt" | "other";
 
 const kinds: readonly (readonly [RegExp, DocumentKind])[] = [
   [/\.(?:tf|tofu)(?:\.json)?$/, "configuration"],

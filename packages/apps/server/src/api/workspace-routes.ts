@@ -110,7 +110,9 @@ function filterOf(request: AuthenticatedRequest): WorkspaceFilter {
 }
 
 /** The keys and values of `filter[tagged]`. An empty value stands for any. */
-function taggedIn(query: Readonly<Record<string, string>>): readonly (readonly [key: string, value: string])[] {
+function taggedIn(
+  query: Readonly<Record<string, string | undefined>>,
+): readonly (readonly [key: string, value: string])[] {
   return Object.keys(query)
     .filter((name) => name.startsWith("filter[tagged]"))
     .flatMap((name) => {

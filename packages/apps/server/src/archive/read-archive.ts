@@ -1,4 +1,5 @@
 import path from "node:path";
+import { Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { messageOf } from "@landform/diagnostics";
 import tar from "tar-stream";
@@ -40,7 +41,7 @@ export async function* readArchiveEntries(archive: Buffer, options: ArchiveOptio
   try {
     for await (const entry of entries) {
       if (++count > limits.archiveEntries) throw new ArchiveError(`it has more than ${limits.archiveEntries} entries`);
-      yield checked(entry.header, entry, options);
+      yield checked(entry.header, contentOf(entry), options);
       entry.resume();
     }
   } catch (error) {
@@ -57,8 +58,13 @@ export async function checkArchive(archive: Buffer, options?: ArchiveOptions): P
   for await (const _ of readArchiveEntries(archive, options));
 }
 
+/** The entry is not read until somebody asks for its content. */
+async function* contentOf(entry: AsyncIterable<unknown>): AsyncGenerator<Buffer> {
+  yield* Readable.from(entry);
+}
+
 function checked(
-  { name: given, type, mode = 0, size = 0, linkname }: tar.Headers,
+  { name: given, type, mode, size, linkname }: tar.Header,
   content: AsyncIterable<Buffer>,
   { isFromJob }: ArchiveOptions,
 ): ArchiveEntry {

@@ -1,14 +1,15 @@
+import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGzip, type ZlibOptions } from "node:zlib";
 import tar from "tar-stream";
 
-export type AddEntry = (header: tar.Headers, content?: Buffer) => Promise<unknown>;
+export type AddEntry = (header: Parameters<tar.Pack["entry"]>[0], content?: Buffer) => Promise<unknown>;
 
 /** A gzipped tar archive of the entries that `fill` adds. */
 export async function writeArchive(fill: (add: AddEntry) => Promise<void>, options?: ZlibOptions): Promise<Buffer> {
   const entries = tar.pack();
-  const packed = pipeline(inLargeChunks(entries), createGzip(options), buffer);
+  const packed = pipeline(inLargeChunks(Readable.from(entries)), createGzip(options), buffer);
   try {
     await fill(
       (header, content = Buffer.alloc(0)) => new Promise((resolve) => entries.entry(header, content, resolve)),

@@ -23,6 +23,6 @@ export function buildQueries(execute: (text: string, values: unknown[]) => Promi
     return execute(text, [...values]);
   }
   const client = { query, release() {} };
-  const pool = { connect: async () => client, async end() {} };
+  const pool = { connect: async () => client, async end() {}, options: {} };
   return new Kysely<Schema>({ dialect: new PostgresDialect({ pool }), plugins: [camelCase] });
 }

@@ -10,8 +10,7 @@ import { recoverRun } from "./interrupted-apply.js";
 
 /** What a run's workflow does next. */
 export type NextStep =
-  | { readonly kind: "wait" | "end" }
-  | { readonly kind: "job"; readonly isUrgent: boolean; readonly poolId?: string };
+  { readonly kind: "wait" | "end" } | { readonly kind: "job"; readonly isUrgent: boolean; readonly poolId?: string };
 
 /** Move a run as far as it goes without a job or a person. Repeating the call is harmless. */
 export async function advanceRun(transaction: Transaction, runId: string, workflowId: string): Promise<NextStep> {

@@ -32,7 +32,7 @@ export function openOutput(file: string, { append = false, mode = 0o666 }: Outpu
 /** Write all of `content`, waiting for the reader of a full pipe even if someone made the pipe non-blocking. */
 export function writeToDescriptor(descriptor: number, content: string | Uint8Array): void {
   const bytes = typeof content === "string" ? Buffer.from(content) : content;
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(descriptor, bytes, written);
     } catch (error) {

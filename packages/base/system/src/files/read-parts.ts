@@ -13,7 +13,7 @@ export function readParts(file: string, consume: (part: Uint8Array) => void): vo
   try {
     const limit = fstatSync(descriptor).isCharacterDevice() ? limits.sourceFileBytes : Number.POSITIVE_INFINITY;
     const buffer = Buffer.allocUnsafe(partBytes);
-    for (let total = 0; total <= limit; ) {
+    for (let total = 0; total <= limit;) {
       const length = readSync(descriptor, buffer);
       if (length === 0) return;
       consume(buffer.subarray(0, length));

@@ -13,7 +13,7 @@ export async function readWhole(file: string): Promise<Buffer> {
 
 function readFromStart(descriptor: number): Buffer {
   const bytes = Buffer.alloc(fstatSync(descriptor).size);
-  for (let length = 0; length < bytes.length; ) {
+  for (let length = 0; length < bytes.length;) {
     const count = readSync(descriptor, bytes, length, bytes.length - length, length);
     if (count === 0) return bytes.subarray(0, length);
     length += count;

@@ -126,7 +126,7 @@ export class WatchedFiles {
 
   async #atRest(first: ReadonlyMap<Watched, string>): Promise<ReadonlyMap<Watched, string>> {
     const deadline = Date.now() + longestBurstMs;
-    for (let before = first; ; ) {
+    for (let before = first; ;) {
       const isBeingReplaced = [...before.values()].some((stamp) => stamp === missing || stamp.startsWith("0 bytes"));
       await sleep(isBeingReplaced ? replacingMs : quietMs);
       const now = this.#changed();

@@ -49,7 +49,7 @@ async function whole(content: string | Uint8Array | AsyncIterable<Uint8Array>): 
 
 function rewrite(descriptor: number, bytes: Buffer): void {
   ftruncateSync(descriptor);
-  for (let length = 0; length < bytes.length; ) {
+  for (let length = 0; length < bytes.length;) {
     length += writeSync(descriptor, bytes, length, bytes.length - length, length);
   }
   fsyncSync(descriptor);

@@ -43,7 +43,7 @@ export function decodeText(bytes: Uint8Array): string {
 /** The offset of the first sequence that is not UTF-8; undefined if there is none. */
 export function firstInvalidByte(bytes: Uint8Array): number | undefined {
   if (isUtf8(bytes)) return undefined;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const lead = bytes[at] ?? 0;
     const length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
     if (length > 1 && !isUtf8(bytes.subarray(at, at + length))) return at;

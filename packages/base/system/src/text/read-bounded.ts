@@ -21,7 +21,7 @@ export function readBounded(file: string | number, limit: number): Uint8Array {
 function readChunks(descriptor: number, limit: number): Uint8Array {
   const buffer = Buffer.allocUnsafe(chunkBytes);
   const chunks: Uint8Array[] = [];
-  for (let total = 0; total <= limit; ) {
+  for (let total = 0; total <= limit;) {
     const length = readSync(descriptor, buffer);
     if (length === 0) break;
     chunks.push(Buffer.from(buffer.subarray(0, length)));

@@ -58,7 +58,7 @@ export class FileReader {
   address(given: Expression | undefined, role: Role, lastRole = role): void {
     visitAddresses(given, this.#source, this.#report, (expression, report) => {
       let steps = stepsOf(expression, (key) => this.#visit(new Map(), true)(key, report));
-      for (let node: ModuleNode | undefined = this.#node; node !== undefined; ) {
+      for (let node: ModuleNode | undefined = this.#node; node !== undefined;) {
         const [first, ...others] = steps;
         const found = first?.kind === "attribute" ? addressIn({ root: first.name, steps: others }) : undefined;
         if (first?.kind !== "attribute" || found === undefined) return;

@@ -10,7 +10,7 @@ export async function retryWithInputs<Result extends { readonly diagnostics: rea
   attempt: () => Result,
   ask: AskForInputs | undefined,
 ): Promise<Result> {
-  for (let answers = 0; ; ) {
+  for (let answers = 0; ;) {
     const result = attempt();
     if (ask === undefined || !hasErrors(result.diagnostics)) return result;
     const now = await ask();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { constraints, literalsFor, values } from "../testing/test-arbitraries.js";
 import { conforms } from "../types/conformance.js";

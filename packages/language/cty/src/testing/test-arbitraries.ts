@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { bool, dynamic, listOf, mapOf, number, objectOf, setOf, string, type Type, tupleOf } from "../types/type.js";
 import {
   boolValue,

@@ -79,6 +79,5 @@ export const noRefinement: Refinement = {};
 
 /** A step into a value: an attribute name, or a known, unmarked string or number key. Set elements use the element itself. */
 export type PathStep =
-  | { readonly kind: "attribute"; readonly name: string }
-  | { readonly kind: "index"; readonly key: Value };
+  { readonly kind: "attribute"; readonly name: string } | { readonly kind: "index"; readonly key: Value };
 export type Path = readonly PathStep[];

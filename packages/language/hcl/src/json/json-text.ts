@@ -2,8 +2,7 @@ import { byteLength } from "../scan/source-input.js";
 
 /** The text that a JSON string token stands for, or how many bytes into the token it goes wrong. */
 export type JsonText =
-  | { readonly kind: "text"; readonly text: string }
-  | { readonly kind: "error"; readonly byteOffset: number };
+  { readonly kind: "text"; readonly text: string } | { readonly kind: "error"; readonly byteOffset: number };
 
 const escapes: ReadonlyMap<string, string> = new Map([
   ['"', '"'],

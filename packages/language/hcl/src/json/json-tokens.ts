@@ -3,18 +3,7 @@ import { columnsOf } from "../scan/columns.js";
 import { byteLength } from "../scan/source-input.js";
 
 export type JsonTokenKind =
-  | "{"
-  | "}"
-  | "["
-  | "]"
-  | ","
-  | ":"
-  | "="
-  | "string"
-  | "number"
-  | "keyword"
-  | "invalid"
-  | "end";
+  "{" | "}" | "[" | "]" | "," | ":" | "=" | "string" | "number" | "keyword" | "invalid" | "end";
 
 export interface JsonToken {
   readonly kind: JsonTokenKind;

@@ -15,12 +15,7 @@ export interface ObjectTypes {
 }
 
 type Kind =
-  | "resourceTypes"
-  | "dataSources"
-  | "ephemeralResourceTypes"
-  | "listResourceTypes"
-  | "actions"
-  | "stateStores";
+  "resourceTypes" | "dataSources" | "ephemeralResourceTypes" | "listResourceTypes" | "actions" | "stateStores";
 
 const kindNames: Readonly<Record<Kind, string>> = {
   resourceTypes: "resource type",

@@ -131,15 +131,7 @@ export type DeadEndReason = (typeof deadEndReasons)[number];
  * - `unproved`: the plan with the edit fails or is denied by a policy, or it still undoes the value.
  */
 export type LeftReason =
-  | DeadEndReason
-  | "deleted"
-  | "pending"
-  | "object"
-  | "environment"
-  | "reported"
-  | "rival"
-  | "timestamp"
-  | "unproved";
+  DeadEndReason | "deleted" | "pending" | "object" | "environment" | "reported" | "rival" | "timestamp" | "unproved";
 
 /** Receives diagnostics as they occur. A root that has an error is missing from the result. */
 export type DriftReport = (root: string | undefined, diagnostics: readonly Diagnostic[], sources: SourceLookup) => void;

@@ -5,9 +5,7 @@ export interface Proved<Candidate> {
 
 /** The result of trying a batch: true if it passed. A failure may name probable causes (`suspects`) or certain ones. */
 export type Verdict<Candidate> =
-  | boolean
-  | { readonly suspects: readonly Candidate[] }
-  | { readonly culprits: readonly Candidate[] };
+  boolean | { readonly suspects: readonly Candidate[] } | { readonly culprits: readonly Candidate[] };
 
 /**
  * Find the candidates that pass together, by bisection. All are tried at once, and a failing batch is split into its

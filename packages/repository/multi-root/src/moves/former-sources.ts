@@ -10,8 +10,7 @@ import type { ReadState } from "./read-state.js";
 
 /** The state of a removed root from which `moved` blocks take objects. `state` is undefined if it cannot be read. */
 export type RemovedSource =
-  | (ReadState & { readonly commit: string })
-  | { readonly state: State | undefined; readonly commit?: undefined };
+  (ReadState & { readonly commit: string }) | { readonly state: State | undefined; readonly commit?: undefined };
 
 export async function readRemovedSource(
   name: string,

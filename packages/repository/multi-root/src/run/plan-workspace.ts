@@ -89,7 +89,7 @@ export async function planWorkspace(
   const states = remoteStatesOf(project, variables);
   const read = new Set(states.flatMap(({ location }) => workspaceNameAtLocation(location, others) ?? []));
   const used = usedOutputsByWorkspace(project, states, others);
-  for (let above = await others.above([...read], used); ; ) {
+  for (let above = await others.above([...read], used); ;) {
     const upstreams = decodePlannedOutputs(above);
     if (upstreams === undefined) {
       hooks.report(

@@ -140,8 +140,7 @@ function inputAsVariableValue(value: Value): Pick<GivenValue, "value" | "passedA
 }
 
 type VariableArgument =
-  | { readonly file: string }
-  | { readonly name: string; readonly text: string; readonly block: ExtraArguments };
+  { readonly file: string } | { readonly name: string; readonly text: string; readonly block: ExtraArguments };
 
 /** The `-var` and `-var-file` options of a block, in order. Its other arguments do not matter here, valid or not. */
 function variableArguments(block: ExtraArguments, unit: UnitDraft): readonly VariableArgument[] {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type MovePattern, mayBeSame, mayBeWithin } from "./move-pattern.js";
 import { PatternIndex } from "./pattern-index.js";

@@ -19,7 +19,7 @@ export function base64Runs(text: string, length: number): readonly { readonly ru
   const minRun = Math.max(needed, minEmbeddedLength);
   const runs = [];
   // Reading backwards from where the shortest run would end skips most of an ordinary text.
-  for (let start = 0; start + minRun <= text.length; ) {
+  for (let start = 0; start + minRun <= text.length;) {
     let end = start + minRun;
     let first = end;
     while (first > start && isBase64[text.charCodeAt(first - 1)]) first--;

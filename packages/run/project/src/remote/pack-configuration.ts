@@ -5,7 +5,7 @@ import { buffer, text } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
 import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { decodeTextFile } from "@landform/system";
-import type { Headers, Pack } from "tar-stream";
+import type { Pack } from "tar-stream";
 import { isCopyName } from "../state/copy-names.js";
 import { exclusionOf, type IgnoreRule, isIncludedAgain, parseIgnoreRules } from "./ignore-rules.js";
 
@@ -72,7 +72,7 @@ export async function packConfiguration(
 }
 
 /** Waits until the content is compressed, so that only one file is in memory at a time. */
-function addFile(archive: Pack, header: Headers, content: Buffer): Promise<void> {
+function addFile(archive: Pack, header: Parameters<Pack["entry"]>[0], content: Buffer): Promise<void> {
   return new Promise((resolve, reject) =>
     archive.entry(header, content, (error) => (error ? reject(error) : resolve())),
   );

@@ -85,8 +85,7 @@ export interface RunHooks {
 }
 
 type WatchedOperation =
-  | { readonly kind: "plan"; readonly state: State }
-  | { readonly kind: "apply"; readonly plan: ProjectPlan };
+  { readonly kind: "plan"; readonly state: State } | { readonly kind: "apply"; readonly plan: ProjectPlan };
 
 export type RunResult = PausedRun | AppliedRun | StoppedRun;
 

@@ -60,8 +60,7 @@ export interface WatchedPlan extends Pick<WatchRound, "originOf" | "unitFile" | 
 
 /** Why another plan is due. */
 export type WatchCause =
-  | { readonly kind: "files"; readonly paths: readonly string[] }
-  | { readonly kind: "state" | "asked" };
+  { readonly kind: "files"; readonly paths: readonly string[] } | { readonly kind: "state" | "asked" };
 
 /** Time for a plan that is interrupted to close its ephemeral resources. */
 const graceMs = 500;

@@ -7,7 +7,7 @@ const codeTokens = /"|<<-?([\w-]+)\r?\n|#|\/\/|\/\*|[{}]/g;
 export function contextAtEnd(text: string): HclContext {
   /** For each open construct, the pattern of what can come next in it. `undefined` stands for braces around code. */
   const open: (RegExp | undefined)[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const inText = open.at(-1);
     const pattern = inText ?? codeTokens;
     pattern.lastIndex = at;

@@ -2,8 +2,7 @@ import { jsonText } from "./json-text.js";
 import { refuse, shared } from "./shared.js";
 
 export type TemplatePart =
-  | { readonly kind: "literal"; readonly text: string }
-  | { readonly kind: "expression"; readonly code: string };
+  { readonly kind: "literal"; readonly text: string } | { readonly kind: "expression"; readonly code: string };
 
 /** Stands for an expression inside a string. It has both cases, so that a change of case is noticed. */
 export function placeholderFor(code: string): string {

@@ -47,7 +47,7 @@ const longestWaitMs = 250;
 
 /** While the event loop is busy with other states, waiting loses no time, and their next requests can join this one. */
 async function untilIdle(): Promise<void> {
-  for (const start = performance.now(); performance.now() - start < longestWaitMs; ) {
+  for (const start = performance.now(); performance.now() - start < longestWaitMs;) {
     const before = performance.eventLoopUtilization();
     await setTimeout(1);
     if (performance.eventLoopUtilization(before).utilization < 0.5) return;

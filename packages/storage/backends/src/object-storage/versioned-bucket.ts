@@ -19,8 +19,7 @@ export interface VersionedObject {
 }
 
 export type BucketResult<T> =
-  | StoreResult<T>
-  | { readonly kind: "unversioned" | "unsupported"; readonly message: string };
+  StoreResult<T> | { readonly kind: "unversioned" | "unsupported"; readonly message: string };
 
 export type BucketFailure = Exclude<BucketResult<never>, { kind: "done" }>;
 

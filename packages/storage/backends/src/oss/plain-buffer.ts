@@ -41,7 +41,7 @@ export function decodeRow(row: Buffer): ReadonlyMap<string, string> | undefined 
   if (row.length < 4 || row.readUInt32LE(0) !== header) return undefined;
   const cells = new Map<string, string>();
   let name = "";
-  for (let at = 4; at < row.length; ) {
+  for (let at = 4; at < row.length;) {
     const tag = row[at++];
     if (tag === tags.rowChecksum) return cells;
     if (tag === tags.name || tag === tags.value) {

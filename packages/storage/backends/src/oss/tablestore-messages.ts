@@ -4,8 +4,7 @@ import { type Cells, encodeRow, encodeText } from "./plain-buffer.js";
 
 /** What a change expects of the row. With `holds`, the row must exist, and have that text in that column. */
 export type RowCondition =
-  | { readonly kind: "none" | "absent" }
-  | { readonly kind: "holds"; readonly column: string; readonly text: string };
+  { readonly kind: "none" | "absent" } | { readonly kind: "holds"; readonly column: string; readonly text: string };
 
 export function getRowRequest(table: string, key: Cells): Uint8Array {
   return message({ 1: Buffer.from(table), 2: encodeRow(key), 5: 1 /* the latest version only */ });
@@ -55,7 +54,7 @@ function message(fields: Readonly<Record<number, number | Uint8Array>>): Uint8Ar
 function byteFields(bytes: Uint8Array): ReadonlyMap<number, Buffer> {
   const fields = new Map<number, Buffer>();
   try {
-    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
       const [number, type] = reader.tag();
       if (type === WireType.LengthDelimited) fields.set(number, Buffer.from(reader.bytes()));
       else reader.skip(type, number);

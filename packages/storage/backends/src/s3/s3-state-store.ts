@@ -76,7 +76,7 @@ export class S3StateStore implements StateStore {
 
   async read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const { bucket, table, otherSpelling } = this.#place;
-    for (const end = Date.now() + longestWaitMs; ; ) {
+    for (const end = Date.now() + longestWaitMs; ;) {
       const object = await this.#object.read();
       if (isAwsProblem(object)) return unreadable(bucketProblem(object, bucket.name));
       const content = object?.body.length ? object.body : undefined;

@@ -1,7 +1,6 @@
 /** How an archive is packed; `single`: compressed, but one file alone, which is no module. */
 export type ArchiveFormat =
-  | { readonly kind: "zip" }
-  | { readonly kind: "tar" | "single"; readonly compression: Compression };
+  { readonly kind: "zip" } | { readonly kind: "tar" | "single"; readonly compression: Compression };
 
 export type Compression = "none" | "gzip" | "bzip2" | "xz";
 

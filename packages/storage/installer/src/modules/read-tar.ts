@@ -1,22 +1,24 @@
-import type { Readable } from "node:stream";
-import type { Headers } from "tar-stream";
+import { Readable } from "node:stream";
+import type { Header } from "tar-stream";
 import type { ArchiveEntry } from "./archive-entry.js";
 import { ArchiveLimits } from "./archive-limits.js";
+
+/** Latin-1 maps each byte to one character, so names in any encoding survive. The library's types omit both options. */
+const extractOptions: object = { filenameEncoding: "latin1", allowUnknownFormat: true };
 
 /** The entries of a tar archive. Throws where it is damaged, and before any entry that would exceed the limits. */
 export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
   const { default: tar } = await import("tar-stream");
-  // Latin-1 maps each byte to one character, so names in any encoding survive.
-  const entries = tar.extract({ filenameEncoding: "latin1", allowUnknownFormat: true });
+  const entries = tar.extract(extractOptions);
   const limits = new ArchiveLimits();
   let failure: unknown;
   entries.on("error", (error) => {
     failure = error;
   });
   // The library's streams are not Node's: `pipeline` would wait forever for one that has already failed.
-  async function* contentOf(entry: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  async function* contentOf(entry: AsyncIterable<unknown>): AsyncGenerator<Buffer> {
     try {
-      yield* entry;
+      yield* Readable.from(entry);
     } catch (error) {
       throw failure ?? error;
     }
@@ -25,7 +27,7 @@ export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
   bytes.pipe(entries);
   try {
     for await (const entry of entries) {
-      const { type, mode = 0, size = 0 } = entry.header;
+      const { type, mode, size } = entry.header;
       limits.add(size);
       const fileKind = type === "symlink" || type === "link" ? "link" : "file";
       const kind = type === "directory" ? type : fileKind;
@@ -39,7 +41,7 @@ export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
 }
 
 /** A name from a pax header is always UTF-8. */
-function bytesOf(header: Headers, field: "path" | "linkpath"): Buffer {
+function bytesOf(header: Header, field: "path" | "linkpath"): Buffer {
   const text = field === "path" ? header.name : (header.linkname ?? "");
   const pax = "pax" in header ? header.pax : undefined;
   return Buffer.from(text, typeof pax === "object" && pax !== null && field in pax ? "utf8" : "latin1");

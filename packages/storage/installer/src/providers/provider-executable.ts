@@ -6,8 +6,7 @@ import { fileProblem } from "@landform/diagnostics";
 
 /** The program in an unpacked package, or why there is none. */
 export type ExecutableSearch =
-  | { readonly kind: "found"; readonly path: string }
-  | { readonly kind: "missing"; readonly message: string };
+  { readonly kind: "found"; readonly path: string } | { readonly kind: "missing"; readonly message: string };
 
 /** The first file called `terraform-provider-TYPE`, alone or followed by `_…` or `.…`. */
 export async function findExecutable(directory: string, { type }: Provider): Promise<ExecutableSearch> {

@@ -41,7 +41,7 @@ export async function cautionsOf(store: Store, workspaces: readonly Workspace[])
 async function upstreamEdges(store: Store, workspaces: readonly Workspace[]): Promise<readonly Dependency[]> {
   const visited = new Set(workspaces.map(({ id }) => id));
   const edges: Dependency[] = [];
-  for (let level = workspaces; level.length > 0; ) {
+  for (let level = workspaces; level.length > 0;) {
     const next: Workspace[] = [];
     for (const { source, dependent } of await findDependencies(store, level)) {
       if (!isSharedWithRuns(source, dependent)) continue;

@@ -31,7 +31,7 @@ export async function findMembers(
   );
   const dependents = new Map<string, string[]>();
   const edges: Dependency[] = [];
-  for (let level = required; level.length > 0; ) {
+  for (let level = required; level.length > 0;) {
     const next: Workspace[] = [];
     for (const { source, dependent } of await findDependents(store, level)) {
       // The change may reverse a dependency that the stored state still has.

@@ -9,8 +9,7 @@ import { diffFile, type Hunk } from "./diff-file.js";
 export type NoDiff = "binary" | "link" | "large-file" | "large-change" | "beyond-limit";
 
 export type FileDiff =
-  | { readonly kind: "lines"; readonly hunks: readonly Hunk[] }
-  | { readonly kind: "none"; readonly reason: NoDiff };
+  { readonly kind: "lines"; readonly hunks: readonly Hunk[] } | { readonly kind: "none"; readonly reason: NoDiff };
 
 /** Diffs are never stored, so these bound the work of each request. */
 const most = { unpackedBytes: 256 * 2 ** 20, files: 30, fileBytes: 256 * 2 ** 10, fileLines: 1000, lines: 3000 };

@@ -20,7 +20,7 @@ export function* parseCsv(source: string): Generator<CsvRecord | CsvError, undef
   while (field.lastIndex < text.length) {
     const record = { start: field.lastIndex, line };
     const fields: string[] = [];
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const isQuoted = text[field.lastIndex] === '"';
       const [whole, quoted, bare = "", separator] = field.exec(text) ?? [];
       if (whole === undefined) {

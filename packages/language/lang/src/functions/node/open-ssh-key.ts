@@ -1,9 +1,9 @@
-import type { JsonWebKey } from "node:crypto";
+import type { webcrypto } from "node:crypto";
 
 const magic = Buffer.from("openssh-key-v1\0");
 
 /** An RSA key from the content of an "OPENSSH PRIVATE KEY" block; `undefined` where there is none. */
-export function readOpenSshKey(content: Buffer): JsonWebKey | "encrypted" | undefined {
+export function readOpenSshKey(content: Buffer): webcrypto.JsonWebKey | "encrypted" | undefined {
   if (!content.subarray(0, magic.length).equals(magic)) return undefined;
   const outer = new SshReader(content.subarray(magic.length));
   const cipher = outer.text();

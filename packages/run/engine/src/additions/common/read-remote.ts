@@ -12,8 +12,7 @@ import { readAgain } from "./read-again.js";
 
 /** `removal` takes the object out of the state, if the caller records it. */
 type RemoteObject =
-  | { readonly kind: "exists"; readonly object: DecodedObject }
-  | { readonly kind: "gone"; readonly removal: Effect };
+  { readonly kind: "exists"; readonly object: DecodedObject } | { readonly kind: "gone"; readonly removal: Effect };
 
 /** Read a stored object without changing the state. Undefined after an error, or if the provider's settings are unknown. */
 export async function readRemote(

@@ -59,7 +59,7 @@ async function findLostObjects(
     return isDamage(damage) && isLoss(damage, run) ? [{ change, parent, damage }] : [];
   };
   const lost: LostObject[][] = [];
-  for (let parents = replaced; parents.length > 0; ) {
+  for (let parents = replaced; parents.length > 0;) {
     const found = (await Promise.all([...children.of(parents)].map(check))).flat();
     lost.push(found);
     parents = found.filter(({ damage }) => damage.kind === "gone").map(({ change }) => change);

@@ -30,7 +30,7 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
   // These objects may give up a name in this round, which is free only in the next.
   for (const change of results.changes)
     if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
-  for (let seen = 0; seen < results.deferred.length; ) {
+  for (let seen = 0; seen < results.deferred.length;) {
     addWaiting(waiting, results.deferred.slice(seen), round);
     seen = results.deferred.length;
     results.deferChanges((change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round));

@@ -63,8 +63,7 @@ function allSuspects(run: ApplyRun): readonly Suspect[] {
 
 /** Some providers do not report that an object is gone, and return it with an empty required argument instead. */
 type Loss =
-  | { readonly kind: "gone"; readonly removal: Effect }
-  | { readonly kind: "emptied"; readonly argument: string };
+  { readonly kind: "gone"; readonly removal: Effect } | { readonly kind: "emptied"; readonly argument: string };
 
 /** The reads before the deletions of one run. Many deletions can wait for one group of suspects. */
 const earlierReads = memoize((run: ApplyRun) => {

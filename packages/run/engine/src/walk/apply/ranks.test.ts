@@ -38,7 +38,7 @@ function predictedEnd(jobs: readonly Job[], stated: (job: Job) => number): numbe
   const ready = jobs.filter(({ after }) => after.length === 0);
   const running: { job: Job; end: number }[] = [];
   const done = new Set<Job>();
-  for (let now = 0; ; ) {
+  for (let now = 0; ;) {
     ready.sort((a, b) => rank(b) - rank(a));
     for (const job of ready.splice(0, 10 - running.length)) running.push({ job, end: now + job.seconds });
     const next = running.sort((a, b) => a.end - b.end).shift();

@@ -49,7 +49,7 @@ export function graphSection(plan: Plan, own: string): Content {
 function dependentLevels(plan: Plan, block: string): readonly (readonly string[])[] {
   const seen = new Set([block]);
   const levels: string[][] = [];
-  for (let level = [block]; level.length > 0; ) {
+  for (let level = [block]; level.length > 0;) {
     const dependents = level.flatMap((each) => plan.edgesTo.get(each) ?? []).map((edge) => edge.block);
     level = dependents.filter((each) => !seen.has(each) && seen.add(each));
     if (level.length > 0) levels.push(level);

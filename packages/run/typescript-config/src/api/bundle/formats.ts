@@ -31,7 +31,7 @@ export function decideFormats({ disk, modules, required }: Trace): (file: string
   const stays = new Set(compiled.filter((each) => each.needsModule).map(({ file }) => file));
   const blocks = (file: string | undefined): boolean =>
     file === undefined || (modules.get(file)?.isCompiled ? stays.has(file) : isWritten(file));
-  for (let size = -1; size !== stays.size; ) {
+  for (let size = -1; size !== stays.size;) {
     size = stays.size;
     for (const each of compiled) if (!each.isScript && importsOf(each).some(blocks)) stays.add(each.file);
   }

@@ -9,9 +9,7 @@ interface VerifiedSigner {
 }
 
 export type SignerSearch =
-  | VerifiedSigner
-  | { readonly kind: "unknown" }
-  | { readonly kind: "revoked" | "invalid"; readonly message: string };
+  VerifiedSigner | { readonly kind: "unknown" } | { readonly kind: "revoked" | "invalid"; readonly message: string };
 
 /**
  * Verify a detached signature with any of `keys`. Rejects if it cannot be parsed.

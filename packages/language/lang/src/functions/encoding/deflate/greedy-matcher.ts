@@ -33,7 +33,7 @@ export function greedyTokens(input: Uint8Array): Uint32Array {
   const addLiteralsUpTo = (end: number): void => {
     for (; covered < end; covered++) tokens.push(input[covered] ?? 0);
   };
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const next = position + 1 + Math.floor((position - covered) / bytesPerStep);
     if (next > lastStart) break;
     const found = index.search(position, next, lastDistance);
