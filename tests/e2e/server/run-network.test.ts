@@ -27,6 +27,11 @@ describe.skipIf(!havePostgres || !haveRunNetwork || !haveNamespaces || !haveTerr
       expect(results.root).toEqual(always);
     });
 
+    it("leaves the machine's mounts as they were, although they are shared", () => {
+      expect(results.mountsBefore).toContainEqual(expect.stringMatching(/\/inner .* shared:/));
+      expect(results.mountsAfter).toEqual(results.mountsBefore);
+    });
+
     it("has the proxy and the exceptions of a worker with a token", () => {
       expect(results.exceptions).toEqual([...always, "proxy", "allowed port", "route to 169.254.170.2"]);
     });

@@ -55,7 +55,14 @@ async function apply(name) {
   return /facts: (.*)/.exec(stdout)[1].split(",");
 }
 
-const results = {};
+// As under systemd, all mounts are shared, and one is inside another. Nothing propagates out of this namespace.
+const disks = temporaryDirectory();
+shell(
+  `mount -t tmpfs outer ${disks}; mkdir ${disks}/inner; mount -t tmpfs inner ${disks}/inner; mount --make-rshared /`,
+);
+const mountTable = () => fs.readFileSync("/proc/self/mountinfo", "utf8").split("\n");
+
+const results = { mountsBefore: mountTable() };
 // A path that the runs' users cannot reach must not keep a worker from starting.
 fs.mkdirSync(`${files}/closed/mirror`, { recursive: true, mode: 0o700 });
 const worker = await deployment.startWorker("-confine=on", `-expose=${files}/closed/mirror`);
@@ -88,5 +95,7 @@ results.trustOnLoopback = {
   unconfined: await outcomeOf(deployment.startWorker()),
   "unconfined as the worker's user": await outcomeOf(deployment.startWorker("-run-as=self")),
 };
+results.mountsAfter = mountTable();
+shell(`umount --recursive ${disks}`);
 console.log(JSON.stringify(results));
 process.exit();

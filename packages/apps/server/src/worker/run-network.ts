@@ -2,6 +2,7 @@ import { once, setMaxListeners } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { isIPv4, isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
+import process from "node:process";
 import { text } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
 import {
@@ -59,7 +60,7 @@ export async function withRunNetwork<T>(
   user: ProcessUser | undefined,
   use: (enter: (command: Command) => Command) => Promise<T>,
 ): Promise<T> {
-  const { slirp4netns, ip, unshare, nsenter } = network.programs;
+  const { ip, unshare, nsenter } = network.programs;
   const ended = new AbortController();
   // Each forwarded port listens to it.
   setMaxListeners(0, ended.signal);
@@ -72,7 +73,7 @@ export async function withRunNetwork<T>(
       ...[`--target=${pid}`, "--user", "--net", "--preserve-credentials", "--", ...command],
     ];
     const hasIpv6 = machineHasIpv6();
-    await startUntilEnded(slirpCommand(slirp4netns, pid, hasIpv6), undefined, ended.signal);
+    await startUntilEnded(slirpCommand(network, pid, hasIpv6), undefined, ended.signal);
     const forwarded = forwardedMetadata(forwards);
     await configure(enter([ip, "-4", "-batch", "-"]), user, ipv4Commands(network.addresses, forwarded));
     if (hasIpv6) await configure(enter([ip, "-6", "-batch", "-"]), user, ipv6Commands(network.addresses, forwarded));
@@ -90,11 +91,14 @@ export async function withRunNetwork<T>(
   }
 }
 
-function slirpCommand(program: string, pid: number, hasIpv6: boolean): Command {
+function slirpCommand({ programs }: RunNetwork, pid: number, hasIpv6: boolean): Command {
+  // As root, its sandbox would unmount whatever the machine shares with it, and systemd shares every mount. Any other
+  // user's slirp4netns first enters the job's user namespace, from which no change propagates.
+  const privateMounts = process.geteuid?.() === 0 ? [programs.unshare, "--mount", "--propagation=private", "--"] : [];
   return [
     "/bin/sh",
     // Only the sign that it is ready goes to standard output.
-    ...["-c", 'exec "$@" 3>&1 1>&2', "sh", program, "--ready-fd=3", "--exit-fd=0"],
+    ...["-c", 'exec "$@" 3>&1 1>&2', "sh", ...privateMounts, programs.slirp4netns, "--ready-fd=3", "--exit-fd=0"],
     ...["--configure", `--cidr=${ownRange}`, "--mtu=65520", ...(hasIpv6 ? ["--enable-ipv6"] : [])],
     ...["--disable-host-loopback", "--disable-dns", "--enable-sandbox", "--enable-seccomp", String(pid), "tap0"],
   ];
