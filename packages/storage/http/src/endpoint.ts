@@ -1,5 +1,6 @@
 import { isIP } from "node:net";
-import { type ConnectionOptions, checkServerIdentity } from "node:tls";
+import type { ConnectionOptions } from "node:tls";
+import { checkCertificate } from "./check-certificate.js";
 
 export interface Endpoint {
   /** An IPv6 address has no brackets. */
@@ -23,6 +24,6 @@ export function endpointOf({ hostname, port, protocol }: URL): Endpoint {
 export function serverNameOf(host: string): ConnectionOptions {
   return {
     servername: isIP(host) === 0 ? host : "",
-    checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
+    checkServerIdentity: (_, certificate) => checkCertificate(host, certificate),
   };
 }

@@ -61,6 +61,7 @@ function causeOf(error: unknown, url: URL): string {
   const known = causes[code]?.(error, url);
   if (known !== undefined) return known;
   if (unknownAuthority.has(code)) return certificateWords("certificate signed by unknown authority");
+  if (weakCertificate.test(error.message)) return certificateWords(error.message);
   return error.cause instanceof Error ? causeOf(error.cause, url) : error.message;
 }
 
@@ -117,6 +118,9 @@ const unknownAuthority: ReadonlySet<string> = new Set([
   "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
   "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
 ]);
+
+/** These errors have no code of their own. */
+const weakCertificate = /(certificate key|digest algorithm) too weak/;
 
 function certificateWords(problem: string): string {
   return `tls: failed to verify certificate: x509: ${problem}`;

@@ -9,6 +9,26 @@ import { stalledHandshakeCode } from "./http-problem.js";
 const classicalGroups = "X25519:P-256:P-384:P-521";
 const handshakeSeconds = 10;
 
+/** Go's default cipher suites. All have forward secrecy. */
+const cipherSuites = [
+  "TLS_AES_128_GCM_SHA256",
+  "TLS_AES_256_GCM_SHA384",
+  "TLS_CHACHA20_POLY1305_SHA256",
+  ...["AES128-GCM-SHA256", "AES256-GCM-SHA384", "CHACHA20-POLY1305", "AES128-SHA", "AES256-SHA"].flatMap((cipher) => [
+    `ECDHE-ECDSA-${cipher}`,
+    `ECDHE-RSA-${cipher}`,
+  ]),
+];
+
+/** The signatures that Go accepts in a handshake. */
+const signatureAlgorithms = [
+  "ed25519",
+  ...["SHA256", "SHA384", "SHA512"].flatMap((hash) => [`ECDSA+${hash}`, `RSA-PSS+${hash}`, `RSA+${hash}`]),
+];
+
+/** Node's level, 2, refuses the RSA keys of 1,024 bits that Go accepts. Level 1 still refuses SHA-1 and TLS before 1.2. */
+const securityLevel = "@SECLEVEL=1";
+
 /**
  * OpenSSL's options for a client that shakes hands as Go's does. Many company proxies and load balancers speak TLS 1.2
  * without the extension of RFC 5746, and OpenSSL refuses them by default. That extension protects renegotiation, so we
@@ -16,6 +36,8 @@ const handshakeSeconds = 10;
  */
 export function handshakeOptions(env: ProcessEnvironment): SecureContextOptions {
   return {
+    ciphers: [...cipherSuites, securityLevel].join(":"),
+    sigalgs: signatureAlgorithms.join(":"),
     secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT | constants.SSL_OP_NO_RENEGOTIATION,
     ...(wantsSmallHello(env) && { ecdhCurve: classicalGroups }),
   };

@@ -44,12 +44,10 @@ export async function readCertificateFolder(folder: string): Promise<string> {
   return (await Promise.all(texts)).join("\n");
 }
 
-/** The store of macOS or Windows, which Node reads from 22.15 on, and Node's own roots where files provide none. */
+/** The store of macOS or Windows, and Node's own roots where files provide none. */
 function platformRoots(hasSystemFiles: boolean): readonly string[] {
   if (process.platform !== "darwin" && process.platform !== "win32") return hasSystemFiles ? [] : tls.rootCertificates;
-  const readStore: unknown = Reflect.get(tls, "getCACertificates");
-  const stored: unknown = typeof readStore === "function" ? readStore("system") : [];
-  return [...tls.rootCertificates, ...(Array.isArray(stored) ? stored.map(String) : [])];
+  return [...tls.rootCertificates, ...tls.getCACertificates("system")];
 }
 
 function certificatesIn(text: string): readonly string[] {

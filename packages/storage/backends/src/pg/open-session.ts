@@ -70,8 +70,7 @@ async function connect(config: ConnectionConfig, onError: (client: Client) => vo
 }
 
 async function sslOptions({ ssl, env }: ConnectionConfig): Promise<ConnectionOptions | false> {
-  if (ssl === false) return false;
-  return { ...(await tlsOptions(env, ssl)), ...(ssl.ignoresName && { checkServerIdentity: () => undefined }) };
+  return ssl === false ? false : tlsOptions(env, ssl);
 }
 
 function startupOptions({ parameters }: ConnectionConfig): Pick<ClientConfig, "application_name" | "options"> {
