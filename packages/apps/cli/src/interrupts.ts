@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import process from "node:process";
 import { startDetached } from "@landform/system";
 import { showsText } from "./views/output-mode.js";
@@ -38,8 +37,6 @@ export function watchInterrupts(context: ViewContext, activity: keyof typeof mes
     if (showsText(context)) write(`\n${text}\n`);
   };
   const graceful = new AbortController();
-  // Every running provisioner listens; Node would print a warning about a leak above ten.
-  setMaxListeners(0, graceful.signal);
   const forced = new AbortController();
   const onSignal = (): void => {
     if (!graceful.signal.aborted) {

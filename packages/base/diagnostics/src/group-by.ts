@@ -1,4 +1,4 @@
-/** `items` by their keys; keys and the items of each keep their order. Stands in for `Map.groupBy` of Node 21. */
+/** `Map.groupBy` for code that also runs in browsers, whose target is ES2023. */
 export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) addToGroup(groups, keyOf(item), item);

@@ -20,7 +20,6 @@ export type {
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
 export { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
-export { escapeRegExp } from "./escape-regexp.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
 export { addToGroup, groupBy } from "./group-by.js";
@@ -42,7 +41,7 @@ export {
   withoutLostAdvice,
   withRootOfLostObject,
 } from "./lost-object.js";
-export { memoize, once, oncePerKey } from "./memoize.js";
+export { memoize, once } from "./memoize.js";
 export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";
 export { renderDiagnostic } from "./render-text.js";

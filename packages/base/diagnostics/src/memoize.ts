@@ -20,10 +20,3 @@ export function once<T>(start: () => Promise<T>): () => Promise<T> {
     return started;
   };
 }
-
-/** The promise that `cache` has for `key`. If it has none, `start` is called and its promise is stored. */
-export function oncePerKey<T>(cache: Map<string, Promise<T>>, key: string, start: () => Promise<T>): Promise<T> {
-  const started = cache.get(key) ?? start();
-  cache.set(key, started);
-  return started;
-}

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import process from "node:process";
 import { isReadOnlyMode } from "./read-only-mode.js";
 
@@ -40,19 +39,5 @@ export function mergeEnvironments(
  */
 export function programEnvironment(env: ProcessEnvironment): ProcessEnvironment {
   const isComplete = environmentVariable(env, "PATH") !== undefined;
-  return isComplete ? withNumberedVariables(env) : mergeEnvironments(withNumberedVariables(process.env), env);
-}
-
-/** Node 20 lists a variable whose name is a number in `process.env`, but cannot read it. Linux has the value. */
-export function withNumberedVariables(env: ProcessEnvironment): ProcessEnvironment {
-  const unread = Object.keys(env).filter((name) => /^\d+$/.test(name) && env[name] === undefined);
-  if (unread.length === 0) return env;
-  try {
-    const entries = readFileSync("/proc/self/environ", "utf8").split("\0");
-    const initialValue = (name: string) =>
-      entries.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
-    return { ...env, ...Object.fromEntries(unread.map((name) => [name, initialValue(name)])) };
-  } catch {
-    return env;
-  }
+  return isComplete ? env : mergeEnvironments(process.env, env);
 }

@@ -59,7 +59,7 @@ export class PendingCallbacks {
     );
   }
 
-  /** Tracking slows down every promise of the process. */
+  /** The hook slows down every promise of the process. */
   close(): void {
     this.#hook.disable();
     this.#context.disable();

@@ -16,8 +16,6 @@ interface Run {
 }
 
 const currentRun = new AsyncLocalStorage<Run>();
-/** Includes runs that timed out, whose loops may still wake up. */
-let unfinishedRuns = 0;
 const waitingRuns = new Set<() => void>();
 
 /** Throws if the calling code belongs to a run that is out of time. */
@@ -57,7 +55,6 @@ export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: 
     onIdle = () => void setImmediate(() => reject(new StuckError()));
   });
   if (waitingRuns.add(onIdle).size === 1) process.on("beforeExit", stopWaitingRuns);
-  unfinishedRuns++;
   let isFinished = true;
   try {
     const result = await Promise.race([
@@ -74,18 +71,12 @@ export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: 
     clearTimeout(timer);
     waitingRuns.delete(onIdle);
     if (waitingRuns.size === 0) process.off("beforeExit", stopWaitingRuns);
-    if (isFinished) finish(run);
+    if (isFinished) run.deadline = Number.POSITIVE_INFINITY;
   }
 }
 
 function stopWaitingRuns(): void {
   for (const stop of waitingRuns) stop();
-}
-
-function finish(run: Run): void {
-  run.deadline = Number.POSITIVE_INFINITY;
-  // On Node 20, tracking the context slows down every promise of the process.
-  if (--unfinishedRuns === 0) currentRun.disable();
 }
 
 /** Lets a loop's own check come first, because that knows the line. */

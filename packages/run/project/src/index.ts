@@ -182,7 +182,6 @@ export {
   type RunOptions,
   validateProject,
 } from "./run-operation.js";
-export { sharedSignal } from "./shared-signal.js";
 export type { StateCopy } from "./state/copy-history.js";
 export type { SavedState } from "./state/errored-state.js";
 export { findLocking } from "./state/find-locking.js";

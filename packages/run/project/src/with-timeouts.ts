@@ -1,7 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { type EngineEvent, limitFor, type OperationContext } from "@landform/engine";
-import { sharedSignal } from "./shared-signal.js";
 
 /** A longer delay makes `setTimeout` fire at once. */
 const longestTimerMs = 2 ** 31 - 1;
@@ -31,7 +30,7 @@ export function withTimeouts(context: OperationContext, diags: DiagnosticSink): 
   };
   return {
     ...context,
-    signal: sharedSignal([interrupt.signal, ...(signal ? [signal] : [])]),
+    signal: AbortSignal.any([interrupt.signal, ...(signal ? [signal] : [])]),
     onEvent: (event) => {
       watch(event);
       onEvent?.(event);

@@ -1,7 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 
 const current = new AsyncLocalStorage<Silence>();
-let running = 0;
 
 /** How long a socket may make no progress before its request fails. */
 export interface StallLimits {
@@ -31,13 +30,7 @@ export class Silence {
   /** Run `work`. Each HTTP request that it makes reports its progress here, and fails after `stallLimits`. */
   static async measure<T>(work: (silence: Silence) => Promise<T>, stallLimits?: StallLimits): Promise<T> {
     const silence = new Silence(stallLimits);
-    running++;
-    try {
-      return await current.run(silence, work, silence);
-    } finally {
-      // Before Node 24, an enabled storage slows every promise of the process.
-      if (--running === 0) current.disable();
-    }
+    return current.run(silence, work, silence);
   }
 
   get ms(): number {

@@ -81,7 +81,7 @@ export class Transport {
     const socket = await openTunnel(proxy, url, { tls: await this.#tlsFor(proxy), userAgent: userAgent(dialect, env) });
     if (url.protocol === "http:") return socket;
     const tls = await this.#tlsFor(url, this.#options.tls?.serverName);
-    // Node 24 drops a connected socket that has bytes to read when a request takes it, as one does during its handshake.
+    // Node drops a connected socket that has bytes to read when a request takes it, as one does during its handshake.
     return afterHandshake(connect({ ...tls, ...endpointOf(url), socket }));
   }
 

@@ -1,5 +1,4 @@
 import { execFileSync } from "node:child_process";
-import { setMaxListeners } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -85,7 +84,6 @@ export function repository(files: Files) {
     const env = { ...baseEnv, LANDFORM_FORGE_TOKEN: "a-lasting-token", ...options.env };
     const log: string[] = [];
     const { signal } = new AbortController();
-    setMaxListeners(0, signal);
     const result = await work({
       forge,
       settings: { kind: "github", url: "https://forge.test", repository: "team/infra", token: env.LANDFORM_FORGE_TOKEN },

@@ -41,7 +41,6 @@ import {
   type PlanningOptions,
   type Policies,
   type PolicySource,
-  sharedSignal,
   variablesOption,
 } from "@landform/project";
 import { Call } from "./call.js";
@@ -325,7 +324,7 @@ export class LandformRoots {
         onEvent: (root, event) => call.emit(Object.assign(fromEngineEvent(event), { root })),
         onTimings: (root, timings) => call.emit(Object.assign({ kind: "timings", timings } as const, { root })),
         onUnsavedState: (_, stateJson) => call.keepUnsaved(stateJson),
-        signal: sharedSignal([call.signal]),
+        signal: call.signal,
         lock: true,
         lockTimeoutMs,
         options: declaredOptions(options),

@@ -62,12 +62,12 @@ const errorDocument = z.object({ errors: z.tuple([z.object({ detail: z.string() 
 
 /** A token worker's calls to the servers. Each is repeated for as long as an outage lasts. */
 export class ServerConnection {
+  readonly #refusal = Promise.withResolvers<SetupError>();
   /** Resolves if the server refuses the worker's token or version, which is final. */
-  readonly refused: Promise<SetupError>;
+  readonly refused: Promise<SetupError> = this.#refusal.promise;
   readonly #address: ServerAddress;
   readonly #http: HttpClient;
   readonly #log: Log;
-  #refuse = (_: SetupError): void => undefined;
   #outageSince: number | undefined;
   #hasConnected = false;
 
@@ -75,9 +75,6 @@ export class ServerConnection {
     this.#address = address;
     this.#http = new HttpClient({ dialect: dialects.terraform, env: address.env });
     this.#log = log;
-    this.refused = new Promise((resolve) => {
-      this.#refuse = resolve;
-    });
   }
 
   get isConnected(): boolean {
@@ -170,7 +167,7 @@ export class ServerConnection {
     if (answer.status !== 401 && answer.status !== 426) return new Error(detailOf(answer));
     const summary = answer.status === 401 ? "The server refuses this worker's token" : "Incompatible server";
     const refusal = new SetupError(summary, detailOf(answer));
-    this.#refuse(refusal);
+    this.#refusal.resolve(refusal);
     return refusal;
   }
 

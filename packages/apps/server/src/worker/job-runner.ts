@@ -17,18 +17,15 @@ const pauseMs = 1000;
 
 /** Executes the jobs of one worker, of either kind. */
 export class JobRunner {
+  readonly #finish = Promise.withResolvers<void>();
   /** With `isOnce`, resolves when the one job has ended. Otherwise it never does. */
-  readonly finished: Promise<void>;
+  readonly finished: Promise<void> = this.#finish.promise;
   readonly #machine: Machine;
   readonly #active = new Set<Promise<void>>();
   #demand: Demand = "work";
-  #finish = (): void => undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
-    this.finished = new Promise((resolve) => {
-      this.#finish = resolve;
-    });
   }
 
   /** Claim a job and execute it. Never rejects: if this achieves nothing, the run's workflow queues another job. */
@@ -74,7 +71,7 @@ export class JobRunner {
     }
     if (!settings.isOnce) return;
     if (this.#demand === "work") this.#demand = "finish";
-    this.#finish();
+    this.#finish.resolve();
   }
 }
 

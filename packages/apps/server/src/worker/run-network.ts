@@ -1,4 +1,4 @@
-import { once, setMaxListeners } from "node:events";
+import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { isIPv4, isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
@@ -62,8 +62,6 @@ export async function withRunNetwork<T>(
 ): Promise<T> {
   const { ip, unshare, nsenter } = network.programs;
   const ended = new AbortController();
-  // Each forwarded port listens to it.
-  setMaxListeners(0, ended.signal);
   try {
     const forwards = await forwardsFor(network, serverUrls, jobEnv);
     const hold = [unshare, "--map-root-user", "--net", "/bin/sh", "-c", "echo && read _"] as const;

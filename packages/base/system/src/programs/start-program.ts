@@ -3,7 +3,7 @@ import { closeSync, statSync } from "node:fs";
 import { Socket } from "node:net";
 import process from "node:process";
 import type { Readable, Writable } from "node:stream";
-import { type ProcessEnvironment, withNumberedVariables } from "../environment.js";
+import type { ProcessEnvironment } from "../environment.js";
 import { wrapCommand } from "./command-line.js";
 import { lookUpProgram } from "./find-program.js";
 import { isHangupIgnored } from "./hangup.js";
@@ -124,7 +124,7 @@ function spawnConnected(
   );
   try {
     const child = spawn(command.file, command.args, {
-      env: withNumberedVariables(withoutHugeInputs(env)),
+      env: withoutHugeInputs(env),
       cwd: directory,
       stdio: [
         isInteractive ? "inherit" : (input?.read ?? (hasInput ? "pipe" : "ignore")),

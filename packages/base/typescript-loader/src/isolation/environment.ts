@@ -144,7 +144,7 @@ function scopedForm(id: string, name: string, around: Around) {
   return { owner, name, original, form };
 }
 
-/** Node 24 hands a child the variables of the process without reading `process.env`. */
+/** Node hands a child the variables of the process without reading `process.env`. */
 const passingEnvironment: Around = (call, args) => {
   const options = childOptionsIn(args);
   if (options.env || scopes.getStore()?.ownsProcess) return call(args);

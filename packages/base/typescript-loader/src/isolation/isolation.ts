@@ -10,8 +10,6 @@ export type IsolationKind = "run" | "resident" | "host";
 let activeScopes = 0;
 let restoreEnvironment: (() => void) | undefined;
 let restoreFrames: (() => void) | undefined;
-/** A provider's timers fire between its hooks, and need the async context to find its globals. */
-let keepsContext = false;
 
 /** Keeps the environment variables and the globals of one loader's code apart from other runs and from the caller. */
 export class Isolation implements Scope {
@@ -49,12 +47,9 @@ export class Isolation implements Scope {
   }
 
   readonly #leave = (): void => {
-    keepsContext ||= this.kind === "resident" && this.globals.size > 0;
     if (--activeScopes > 0) return;
     restoreEnvironment?.();
     restoreFrames?.();
     restoreEnvironment = restoreFrames = undefined;
-    // On Node 20, tracking the context slows down every promise of the process.
-    if (!keepsContext) scopes.disable();
   };
 }

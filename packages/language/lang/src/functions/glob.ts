@@ -1,4 +1,5 @@
-import { escapeRegExp, limits } from "@landform/diagnostics";
+import { limits } from "@landform/diagnostics";
+import { escapeRegExp } from "./escape-regexp.js";
 import { toolOf } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { type DirectoryEntry, type FileAccess, isFileProblem } from "./file-access.js";

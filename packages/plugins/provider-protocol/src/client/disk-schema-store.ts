@@ -87,13 +87,9 @@ function sha256(data: string | Buffer): Buffer {
 }
 
 async function startsWith(file: string, prefix: Buffer): Promise<boolean> {
-  const handle = await open(file);
-  try {
+  await using handle = await open(file);
     const { buffer } = await handle.read(Buffer.alloc(prefix.length), 0, prefix.length);
     return buffer.equals(prefix);
-  } finally {
-    await handle.close();
-  }
 }
 
 /** A checksum, the lengths of both responses, and the responses. */

@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import type { Value } from "@landform/cty";
 import { invariant, noBytes } from "@landform/diagnostics";
 import type {
@@ -74,8 +73,6 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     this.#parts = parts;
     this.#log = log;
     this.#configured = parts.initial;
-    // Every running call may listen, and Node 20 warns from the 11th listener on.
-    setMaxListeners(0, this.#stop.signal);
   }
 
   async schemas(): Promise<ProviderSchemas> {

@@ -74,8 +74,7 @@ function isDynamicValue(view: unknown): view is Value {
 
 /** `value` for code that may take it for plain data. Its text and JSON are those of the data, and reading a member of that throws. */
 export function forHooks(value: Value): Value {
-  // Members that are added to a spread copy would give each copy its own hidden class on Node 20.
-  const copy = Object.defineProperties(Object.assign({}, value), {
+  const copy = Object.defineProperties({ ...value }, {
     toJSON: { value: () => (value.kind === "unknown" ? undefined : toPlain(value)) },
     toString: { value: () => String(toPlain(value)) },
   });

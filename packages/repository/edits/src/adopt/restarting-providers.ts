@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { formatProvider } from "@landform/addrs";
 import { hasErrors, invariant } from "@landform/diagnostics";
 import type { ProviderSource } from "@landform/engine";
@@ -45,13 +44,10 @@ const repeatedCalls: ReadonlySet<PropertyKey> = new Set<keyof Provider>([
  * Once `signal` is aborted, those calls fail at once. A provider that was told to stop may go on retrying for minutes.
  */
 export function restartingProviders(source: ProviderSource, signal: AbortSignal | undefined): ProviderSource {
-  // Every running call listens, and Node warns of a leak above ten listeners.
-  const shared = signal && AbortSignal.any([signal]);
-  if (shared) setMaxListeners(0, shared);
   return {
     get(address) {
       const start = source.get(address);
-      return start && (async () => new Restarter(formatProvider(address), await start(), start, shared).provider());
+      return start && (async () => new Restarter(formatProvider(address), await start(), start, signal).provider());
     },
   };
 }

@@ -113,7 +113,7 @@ function pairScore(from: Candidate, to: Candidate): number {
     formatAbsResourceInstance(from.address) === formatAbsResourceInstance(to.address),
     hasSameName(from, to),
     [...to.values].every((value) => isTag(value) || from.values.has(value)),
-    [...to.values].every((value) => from.values.has(value)),
+    to.values.isSubsetOf(from.values),
   ];
   return signs.reduce((sum, sign) => sum * 2 + Number(sign), 0) * 1000 + (differing < 0 ? a.length : differing);
 }

@@ -1,6 +1,5 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
-import { setMaxListeners } from "node:events";
 import { mkdirSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
 import path from "node:path";
 import { hasErrors } from "@landform/diagnostics";
@@ -78,7 +77,6 @@ const links = {
 };
 
 const { signal } = new AbortController();
-setMaxListeners(0, signal);
 const run = {
   report() {},
   signal,

@@ -111,7 +111,7 @@ const anyOtherName = "\0";
 function entriesWithout(object: Flow, hidden: ReadonlySet<string>): (key: Key) => Entry {
   const names = soleCollection(object)?.names;
   if (names !== undefined) {
-    const kept = [...names].filter((name) => !hidden.has(name));
+    const kept = [...names.difference(hidden)];
     const rest = record(kept, (name) => memberOf(object, name));
     return (key) => entryOf(rest, key);
   }

@@ -42,7 +42,7 @@ function connectedGroups(offers: readonly Offer[], taken: ReadonlySet<Node>): re
   };
   const open = offers.filter(({ vacancy }) => !taken.has(vacancy));
   for (const [orphans, sharing] of groupBy(open, (offer) => offer.orphans)) {
-    const free = [...orphans].filter((orphan) => !taken.has(orphan));
+    const free = [...orphans.difference(taken)];
     if (free.length > 0)
       for (const member of [...free, ...sharing.map(({ vacancy }) => vacancy)]) link(orphans, member);
   }

@@ -66,5 +66,5 @@ function likeness(old: DiffNode, next: DiffNode): number {
   const traits = (side: DiffNode) =>
     new Set(side.kind === "primitive" ? contentOf(side).split("\\n") : traitsOf(side).filter(isComparable));
   const [left, right] = [traits(old), traits(next)];
-  return (2 * [...left].filter((trait) => right.has(trait)).length) / (left.size + right.size || 1);
+  return (2 * left.intersection(right).size) / (left.size + right.size || 1);
 }

@@ -7,7 +7,6 @@ import type { BuiltFiles, Plan } from "@landform/plan";
 import { isWithin, withSlashes } from "@landform/system";
 import { operationCanceled } from "../cancellation.js";
 import type { Project } from "../project.js";
-import { sharedSignal } from "../shared-signal.js";
 import { announceRun, logBuilds, pruneBuilds, readUnloggedRun } from "./build-log.js";
 import { contentOf, stampsOf } from "./built-file.js";
 import { deletesWriter, type Writer, writersRunBy } from "./file-writers.js";
@@ -137,7 +136,7 @@ function contextInFolder({ folder, context }: UsualRun, held: HeldFolder): Opera
   return {
     ...context,
     directories: { ...context.directories, modulePath },
-    signal: sharedSignal([context.signal, held.lost].filter((signal) => signal !== undefined)),
+    signal: AbortSignal.any([context.signal, held.lost].filter((signal) => signal !== undefined)),
     onEvent(event) {
       held.renewIfDue();
       context.onEvent?.(event);

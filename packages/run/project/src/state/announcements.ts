@@ -45,7 +45,7 @@ export class Announcements {
     const announced = this.#upcoming(count);
     this.#startedSince = 0;
     this.#wasMissed = false;
-    this.#stored = new Set([...this.#stored].filter((key) => announced.has(key)));
+    this.#stored = this.#stored.intersection(announced);
     const onStored = () => {
       this.#stored = new Set(announced.keys());
     };

@@ -25,16 +25,12 @@ import { sourceExcerpt } from "./source-excerpt.js";
 /** An explanation as a tree of sentences: the root is the change, and its descendants are the causes. */
 export function causeSteps(explanation: Explanation | OutputExplanation, sources: SourceLookup): CauseStep {
   if (!("causes" in explanation)) return outputStep(explanation, sources);
-  const steps = explanation.causes.map((cause) =>
-    // A spread would give each of thousands of steps its own hidden class on Node 20.
-    Object.assign(
-      {},
-      causeStep(cause, sources),
-      cause.kind === "attribute" ? { attribute: escapeLine(attributeName(cause.path)) } : {},
-      isDecisive(cause) ? { isDecisive: true } : {},
-      outsideOf(cause),
-    ),
-  );
+  const steps = explanation.causes.map((cause) => ({
+    ...causeStep(cause, sources),
+    ...(cause.kind === "attribute" && { attribute: escapeLine(attributeName(cause.path)) }),
+    ...(isDecisive(cause) && { isDecisive: true }),
+    ...outsideOf(cause),
+  }));
   return { steps, ...changeStep(explanation.change) };
 }
 

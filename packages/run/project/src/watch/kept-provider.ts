@@ -118,7 +118,7 @@ export class KeptProvider {
       for (const answers of byCall.values()) answers.endPlan(hasFailed);
     if (this.#spare?.isBroken === true || !(isUsed || hasFailed)) this.#spare = undefined;
     const needed = new Set([this.#spare, ...configured.map(({ instance }) => instance)]);
-    await this.#stop([...this.#instances].filter((instance) => !needed.has(instance)));
+    await this.#stop([...this.#instances.difference(needed)]);
   }
 
   async close(): Promise<void> {

@@ -43,17 +43,9 @@ export interface ProgramRun extends WithDiagnostics<Program> {
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
-let runningPrograms = 0;
-
 /** Run the files of one module. With an error the result is partial, and would plan to destroy the rest. */
 export async function runProgram(request: RunRequest): Promise<ProgramRun> {
-  runningPrograms++;
-  try {
-    return await new Run(request).start();
-  } finally {
-    // On Node 20, tracking the context slows down every promise of the process.
-    if (--runningPrograms === 0) shared.scopes.disable();
-  }
+  return new Run(request).start();
 }
 
 class Run {

@@ -72,15 +72,11 @@ const chunkBytes = 1024 * 1024;
 export async function fileSha256(file: string): Promise<string> {
   const { size } = await stat(file);
   const digest = createHash("sha256");
-  const handle = await open(file);
-  try {
+  await using handle = await open(file);
     const buffer = Buffer.allocUnsafe(Math.max(1, Math.min(size, chunkBytes)));
     for (;;) {
       const { bytesRead } = await handle.read(buffer, 0, buffer.length);
       if (bytesRead === 0) return digest.digest("hex");
       digest.update(buffer.subarray(0, bytesRead));
     }
-  } finally {
-    await handle.close();
-  }
 }

@@ -150,7 +150,7 @@ class BlockPruner {
     const lost = [...this.#givenUp].filter((item) => this.best.choices.omitted.has(item) && countSettings(item) > 0);
     const names = new Set(lost.flatMap(({ names }) => names[0] ?? []));
     // Leave out the arguments that the plan would change, because they are already reported as changes.
-    return [...names].filter((name) => !this.best.verdict.changes.has(name));
+    return [...names.difference(this.best.verdict.changes)];
   }
 
   /** Try each variant of the block and keep the best. Returns whether one was an improvement. */

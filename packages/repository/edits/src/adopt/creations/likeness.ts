@@ -49,7 +49,7 @@ export function compareProfiles(planned: ValueProfile, object: ValueProfile, sco
   }
   const isContradicted = contradicting.size > 0;
   if (isContradicted && contradicting.size >= agreeing.size) return other;
-  const score = [...planned.leaves].filter((leaf) => object.leaves.has(leaf)).length;
+  const score = planned.leaves.intersection(object.leaves).size;
   return { kind: isContradicted || agreeing.size === 0 ? "possible" : "match", score, isContradicted };
 }
 

@@ -60,6 +60,6 @@ function wordsOf(text: string): ReadonlySet<string> {
 }
 
 function wordOverlap(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
-  const shared = [...one].filter((word) => other.has(word)).length;
+  const shared = one.intersection(other).size;
   return shared === 0 ? 0 : shared / (one.size + other.size - shared);
 }

@@ -37,7 +37,7 @@ export function withSharedShifts(
       shift,
       numbered: numberedIn(shift).map(({ name }) => name),
     })),
-    doubtful: [...related].filter((member) => !proved.has(member)).map(({ list }) => list),
+    doubtful: [...related.difference(proved)].map(({ list }) => list),
   };
 }
 

@@ -80,9 +80,9 @@ async function writeAll(file: FileHandle, bytes: Buffer): Promise<void> {
 
 /**
  * The chunks are slices of buffers that zlib allocates, and a buffer is unused after its last slice. The garbage collector
- * would let 60 MB of them gather. Node 20 has no `transfer`, and leaves them to it.
+ * would let 60 MB of them gather.
  */
 function freeIfFull({ buffer, byteOffset, length }: Buffer): void {
   const isLastSlice = buffer.byteLength === chunkBytes && byteOffset + length === chunkBytes;
-  if (isLastSlice && "transfer" in buffer && typeof buffer.transfer === "function") buffer.transfer(0);
+  if (isLastSlice && buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
