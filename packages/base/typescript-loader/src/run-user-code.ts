@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeRegExp, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange, WithDiagnostics } from "@landform/diagnostics";
 import { LocatedError } from "./modules/imported-names.js";
 import { StuckError, TimeLimitError, withTimeLimit } from "./time-limit.js";
 import { InvalidSyntaxError } from "./transpile.js";
@@ -71,7 +71,7 @@ function listCallers(place: SourceLine | undefined, callers: readonly SourceLine
 /** An import below other statements runs before them, so its frame has an earlier line. */
 function lineOfImport({ file, line }: SourceLine, specifier: string): number {
   const start = file.startOfLine(line);
-  const offset = file.text.slice(start).search(new RegExp(`["']${escapeRegExp(specifier)}["']`));
+  const offset = file.text.slice(start).search(new RegExp(`["']${RegExp.escape(specifier)}["']`));
   return offset < 0 ? line : file.lineAt(start + offset);
 }
 

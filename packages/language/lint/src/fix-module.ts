@@ -1,6 +1,6 @@
 import { type AnalyzedModule, sourceFile } from "@landform/analysis";
 import type { ConfigFiles } from "@landform/config";
-import { type Diagnostic, groupBy, hasErrors, type TextEdit } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import type { LintContext } from "./context/lint-context.js";
 import { lintModule } from "./lint-module.js";
@@ -41,7 +41,7 @@ function fixOnce(module: AnalyzedModule, findings: readonly Diagnostic[]): Reado
     if (!fix?.isSafe) continue;
     if (!fix.edits.some((edit) => chosen.some((other) => meet(edit, other)))) chosen.push(...fix.edits);
   }
-  const edits = groupBy(chosen, ({ filename }) => filename);
+  const edits = Map.groupBy(chosen, ({ filename }) => filename);
   const changed = new Map<string, Uint8Array>();
   for (const { path, source } of module.files) {
     const own = edits.get(path);

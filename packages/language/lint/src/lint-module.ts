@@ -1,5 +1,5 @@
 import type { AnalyzedModule, SourceFile } from "@landform/analysis";
-import { type Diagnostic, type Fix, groupBy, type TextEdit } from "@landform/diagnostics";
+import type { Diagnostic, Fix, TextEdit } from "@landform/diagnostics";
 import type { Accepted } from "./baseline/baseline-file.js";
 import { placeOf } from "./baseline/place-of.js";
 import { commentsWithin, ignoredAt } from "./comments.js";
@@ -46,10 +46,10 @@ export function lintModule(
 export function acceptFindings(module: AnalyzedModule, settings: LintSettings, context: LintContext = {}): Accepted {
   const files = filesOf(module, context);
   const countByPlace = (found: readonly Found[]): ReadonlyMap<string, number> => {
-    const byPlace = groupBy(found, ({ finding }) => placeOf(finding, files.get(finding.range.filename), module));
+    const byPlace = Map.groupBy(found, ({ finding }) => placeOf(finding, files.get(finding.range.filename), module));
     return new Map([...byPlace].map(([place, { length }]) => [place, length]));
   };
-  const byRule = groupBy(runRules(module, settings, context), ({ rule }) => rule.id);
+  const byRule = Map.groupBy(runRules(module, settings, context), ({ rule }) => rule.id);
   return new Map([...byRule].map(([id, found]) => [id, countByPlace(found)]));
 }
 

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { dynamicUnknown, emptyObjectValue, objectValue, type Value } from "@landform/cty";
-import { groupBy, type SourceRange } from "@landform/diagnostics";
+import type { SourceRange } from "@landform/diagnostics";
 import { valueOfInstances } from "./expansion.js";
 import { stackFileName } from "./language.js";
 import { mergeDeep, mergeShallow } from "./merge-configs.js";
@@ -59,7 +59,7 @@ export function dependencyOutputs(section: Section, scope: UnitScope, key: strin
     );
     return membersOf(outputs)?.size === 0 ? [] : [{ name, instance: [unitKey, outputs] as const }];
   });
-  const byName = [...groupBy(found, ({ name }) => name)].map(
+  const byName = [...Map.groupBy(found, ({ name }) => name)].map(
     ([name, group]) => [name, valueOfInstances(group.map(({ instance }) => instance))] as const,
   );
   return objectValue(new Map(byName));

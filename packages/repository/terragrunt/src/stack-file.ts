@@ -8,7 +8,7 @@ import {
   type Value,
   withoutMarksDeep,
 } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, groupBy, type SourceRange } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import { formatSource, formatValue, isValidIdentifier } from "@landform/hcl";
 import { autoincludeText } from "./autoinclude-text.js";
 import { type ConfigFile, evaluateSection } from "./config-file.js";
@@ -152,7 +152,7 @@ function valuesText({ values, range }: Section, diags: DiagnosticSink): string |
 /** A stack file as `read_terragrunt_config` shows it. */
 export function stackValue(stack: UnitScope): Value {
   const members = new Map([["local", evaluateMembers(stack.localsOf(stack.file))]]);
-  for (const [kind, blocks] of groupBy(componentBlocks(stack), (block) => block.kind)) {
+  for (const [kind, blocks] of Map.groupBy(componentBlocks(stack), (block) => block.kind)) {
     const byName = blocks.map((block): [string, Value] => {
       const { syntax } = block;
       const instanceValue = ({ scope }: Instance): Value => {

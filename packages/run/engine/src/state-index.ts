@@ -5,7 +5,6 @@ import {
   formatModuleInstance,
   type ModuleInstance,
 } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { ResourceState, State } from "@landform/state";
 
 /** The resources of a state by the block that they came from. Made once for each run. */
@@ -15,7 +14,7 @@ export interface StateIndex {
 }
 
 export function indexState(state: State): StateIndex {
-  const byConfigResource = groupBy(state.resources.values(), (resource) =>
+  const byConfigResource = Map.groupBy(state.resources.values(), (resource) =>
     formatConfigResource(configResourceOf(resource)),
   );
   return { byConfigResource };

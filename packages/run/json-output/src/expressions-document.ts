@@ -1,6 +1,6 @@
 import { formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
 import { compareStrings, type Value } from "@landform/cty";
-import { DiagnosticList, groupBy, memoize } from "@landform/diagnostics";
+import { DiagnosticList, memoize } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import {
   type Block,
@@ -123,7 +123,7 @@ function withNothingRequired({ attributes, blocks }: BodySchema): BodySchema {
 }
 
 function blocksByType(blocks: readonly Block[]): ReadonlyMap<string, readonly Block[]> {
-  return groupBy(blocks, (block) => block.type);
+  return Map.groupBy(blocks, (block) => block.type);
 }
 
 function blocksDocument(

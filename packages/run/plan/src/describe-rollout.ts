@@ -1,5 +1,5 @@
 import { formatConfigResource, parseAbsResourceInstance } from "@landform/addrs";
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount } from "@landform/diagnostics";
 import type { Rollout, Wave } from "./rollout.js";
 
 /** What a plan says about a rollout. No phrase has a full stop. */
@@ -59,7 +59,7 @@ const mostEntries = 20;
 
 /** A block with many instances is one entry, so that it does not crowd out the others. */
 function objectList(addresses: readonly string[]): string {
-  const entries = [...groupBy(addresses, blockOf)].flatMap(([block, instances]) =>
+  const entries = [...Map.groupBy(addresses, blockOf)].flatMap(([block, instances]) =>
     instances.length <= mostInstances ? instances : [`${counted(instances.length, "instance")} of ${block}`],
   );
   const rest = entries.length > mostEntries ? ` and ${formatCount(entries.length - mostEntries)} more` : "";

@@ -10,7 +10,7 @@ import {
   parseAbsResourceInstance,
   parsePattern,
 } from "@landform/addrs";
-import { groupBy, isRecord } from "@landform/diagnostics";
+import { isRecord } from "@landform/diagnostics";
 import type { CheckObjectResult, CheckResult, State } from "@landform/state";
 import { parsed } from "./file/plan-notes.js";
 import type { Plan } from "./plan.js";
@@ -60,7 +60,7 @@ export function readHealthRecords({ checkResults = [] }: State): HealthRecords {
 /** `records` as the check results of a state. */
 export function healthResults(records: HealthRecords): readonly CheckResult[] {
   const objects = [...records].filter(([, own]) => own.length > 0).map(([address, own]) => resultFor(address, own));
-  return Array.from(groupBy(objects, blockOf), ([configAddress, objects]) => ({
+  return Array.from(Map.groupBy(objects, blockOf), ([configAddress, objects]) => ({
     objectKind: "resource",
     configAddress,
     status: objects.some(({ status }) => status === "error") ? "error" : "unknown",

@@ -1,5 +1,4 @@
 import { formatAbsProviderConfig, formatAbsResource } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import { type Leaves, leavesOf } from "./leaves.js";
 import type { Plan, ResourceInstanceChange } from "./plan.js";
 
@@ -33,7 +32,7 @@ function matchesAny(stored: Leaves, planned: readonly Leaves[]): boolean {
 }
 
 function samples(changes: Plan["changes"]): ReadonlyMap<string, Plan["changes"]> {
-  const byType = groupBy(
+  const byType = Map.groupBy(
     changes,
     ({ provider, address }) => `${formatAbsProviderConfig(provider)} ${address.resource.type}`,
   );

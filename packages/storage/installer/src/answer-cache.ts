@@ -1,5 +1,3 @@
-import { oncePerKey } from "@landform/diagnostics";
-
 /**
  * Keeps the useful results of requests. Concurrent callers share one request, whatever its result. A failure is then
  * forgotten, so that a retry or the next root sends a new request.
@@ -13,7 +11,7 @@ export class AnswerCache<Result> {
   }
 
   get(key: string, request: () => Promise<Result>): Promise<Result> {
-    return oncePerKey(this.#results, key, async () => {
+    return this.#results.getOrInsertComputed(key, async () => {
       const result = await request();
       if (!this.#keeps(result)) this.#results.delete(key);
       return result;

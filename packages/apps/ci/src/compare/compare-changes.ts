@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { groupBy } from "@landform/diagnostics";
 import type { ShownChange, ShownRoot } from "../record/record.js";
 
 // Compares a plan with the plans that were reviewed. It works on plain data, so that the server can use it too.
@@ -41,7 +40,7 @@ export function changesBeyondReview(
 ): readonly Difference[] {
   const digests = new Set(shown.flatMap((root) => root.digests ?? []));
   if (digests.size > 0 && digests.has(rootDigest(planned))) return [];
-  const byAddress = groupBy(
+  const byAddress = Map.groupBy(
     shown.flatMap(({ changes }) => changes),
     ({ address }) => address,
   );

@@ -1,6 +1,5 @@
 import path from "node:path";
 import { decodeLandformFile, type LandformFile, landformFileName } from "@landform/config";
-import { groupBy } from "@landform/diagnostics";
 import type { BranchHistory } from "../apply/branch-history.js";
 import { pathAndParents } from "../file-index.js";
 import type { Checkout } from "../git/checkout.js";
@@ -54,7 +53,7 @@ async function readSettingsFiles(
 /** The lines of `review` blocks that would ignore the attributes in `differences`. */
 export function suggestReviewBlocks(differences: readonly Difference[]): readonly string[] {
   const values = differences.filter(({ attribute = "(" }) => !attribute.startsWith("("));
-  return [...groupBy(values, ({ address }) => blockAddressOf(address))].flatMap(([block, found]) => {
+  return [...Map.groupBy(values, ({ address }) => blockAddressOf(address))].flatMap(([block, found]) => {
     const attributes = new Set(found.map(({ attribute = "" }) => attribute.replace(/\[\*\].*/s, "")));
     return [`review ${JSON.stringify(block)} {`, `  ignore = [${[...attributes].join(", ")}]`, "}"];
   });

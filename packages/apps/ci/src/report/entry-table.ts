@@ -1,4 +1,4 @@
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount } from "@landform/diagnostics";
 import { changesKey, markdownCode as code, hasChanges, tallyOf } from "@landform/plan-view/review";
 import { markdownLink } from "./link.js";
 import type { Report, ReportEntry } from "./report.js";
@@ -8,7 +8,7 @@ export function entryTable({ entries, noun = "Root" }: Report): readonly string[
   const isDone = ({ outcome }: ReportEntry): boolean => outcome === "planned" || outcome === "applied";
   const hasRow = (entry: ReportEntry): boolean =>
     entry.plan ? !isUnchanged(entry) : !isDone(entry) || entry.url !== undefined;
-  const alike = groupBy(entries.filter(hasRow), ({ outcome, plan, applied }) =>
+  const alike = Map.groupBy(entries.filter(hasRow), ({ outcome, plan, applied }) =>
     JSON.stringify([outcome, plan && changesKey(plan), applied]),
   );
   const rows = [...alike.values()].map(tableCellsOf);

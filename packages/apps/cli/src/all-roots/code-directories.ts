@@ -1,5 +1,4 @@
 import path from "node:path";
-import { groupBy } from "@landform/diagnostics";
 import type { Root } from "@landform/multi-root";
 import { pathOf } from "@landform/repository/roots";
 import { realPath, withSlashes } from "@landform/system";
@@ -25,7 +24,7 @@ export function codeDirectories(roots: readonly Root[]): readonly CodeDirectory[
     ...roots.map((root) => ({ root, directory: pathOf(root) })),
     ...modules.filter(({ directory }) => !installed.test(directory)),
   ];
-  const byRealPath = groupBy(all, ({ directory }) => realPath(path.resolve(directory)));
+  const byRealPath = Map.groupBy(all, ({ directory }) => realPath(path.resolve(directory)));
   return [...byRealPath].flatMap(([real, uses]) =>
     real === undefined || uses[0] === undefined
       ? []

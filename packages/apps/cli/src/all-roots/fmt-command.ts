@@ -1,5 +1,4 @@
 import path from "node:path";
-import { groupBy } from "@landform/diagnostics";
 import { selectNames } from "@landform/multi-root";
 import { ancestorsOf, flag } from "@landform/system";
 import type { Command } from "../command.js";
@@ -45,7 +44,7 @@ function outermost(all: readonly CodeDirectory[]): readonly CodeDirectory[] {
     const reaching = hidden < 0 ? above : above.slice(0, hidden + 1);
     return reaching.flatMap((each) => byPath.get(each) ?? []).at(-1) ?? directory;
   };
-  return Array.from(groupBy(all, startOf), ([directory, inside]) => ({
+  return Array.from(Map.groupBy(all, startOf), ([directory, inside]) => ({
     directory,
     roots: inside.flatMap(({ roots }) => roots),
   }));

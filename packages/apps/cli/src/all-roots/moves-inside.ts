@@ -1,6 +1,6 @@
 // Writes and shows the renames that `moves -all` finds inside roots.
 import path from "node:path";
-import { escapeLine, groupBy, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { escapeLine, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { type MovesInModule, type MovesInsideRoot, movesByModule } from "@landform/multi-root";
 import { hideKeys } from "@landform/project";
 import { withSlashes } from "@landform/system";
@@ -25,7 +25,9 @@ export async function writeMovesInside(job: Job, roots: readonly MovesInsideRoot
 
 /** What `moves` prints for each root, as comments, because these blocks do not belong in the roots file. */
 export function movesInsideText(roots: readonly MovesInsideRoot[], written: WrittenMoves): string {
-  const alike = groupBy(roots, ({ name, found, project }) => hideKeys(movesText(found, written.get(name)), project));
+  const alike = Map.groupBy(roots, ({ name, found, project }) =>
+    hideKeys(movesText(found, written.get(name)), project),
+  );
   const sections = Array.from(alike, ([text, same]) => {
     const heading = `# Inside ${escapeLine(same.map(({ name }) => name).join(", "))}:\n`;
     const lines = text.split("\n").filter(Boolean);

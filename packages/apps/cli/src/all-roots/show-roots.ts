@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeLine, groupBy } from "@landform/diagnostics";
+import { type Diagnostic, escapeLine } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/multi-root";
 import { adviceOnMissingBlocks, hasChanges, reviewedRoots, rootsDocument } from "@landform/multi-root";
@@ -95,7 +95,7 @@ async function showDiffs(context: Job["context"], plan: RootsPlan, reviewed: rea
 /** A paragraph for each change, with its causes. Changes that have the same causes share one, as in `why`. */
 export function explanationsText(explanations: readonly RootExplanation[]): string {
   const printer = new TracePrinter();
-  const paragraphs = Array.from(groupBy(explanations, ({ causes }) => printer.keyOf(causes)).values(), (alike) => {
+  const paragraphs = Array.from(Map.groupBy(explanations, ({ causes }) => printer.keyOf(causes)).values(), (alike) => {
     const names = alike.map(({ root, address, actions }) => escapeLine(`${root}: ${address} (${actions.join(", ")})`));
     const causes = (alike[0]?.causes ?? []).flatMap((cause) => [stepLine(cause, 2), ...printer.lines(cause.steps, 4)]);
     return [...names, ...causes, ""].join("\n");
@@ -129,7 +129,7 @@ export function showRootsResult(
       ...errorLines(root.status === "failed" ? run.errors.get(root.name) : []),
       ...standingLines(root.standing).map(({ message }) => `      ${escapeLine(message)}`),
     ].join("\n");
-  const alike = groupBy(active, (root) => (active.length > 10 ? textOf(root) : root));
+  const alike = Map.groupBy(active, (root) => (active.length > 10 ? textOf(root) : root));
   const idle = roots.length - active.length;
   const lines = [
     ...(idle > 0 ? [`  No object changed in ${idle} ${idle === 1 ? "root" : "roots"}.\n`] : []),

@@ -1,7 +1,7 @@
 import { lstatSync, realpathSync } from "node:fs";
 import path from "node:path";
 import type { Environment } from "@landform/analysis";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import type { LintContext } from "@landform/lint";
 import { openRepository, type Repository, repositoryTop } from "@landform/repository";
 import { ancestorsOf, findGitTop, isWithin, withSlashes } from "@landform/system";
@@ -34,7 +34,7 @@ export class Repositories {
   async ofTerragruntFile(file: string): Promise<{ problems: readonly Diagnostic[]; units: readonly Environment[] }> {
     const directory = path.posix.dirname(file);
     const repository = this.#open(topFor(directory), path.isAbsolute(directory));
-    const units = this.#units.get(repository) ?? groupBy(await repository.environments(), unitDirectoryOf);
+    const units = this.#units.get(repository) ?? Map.groupBy(await repository.environments(), unitDirectoryOf);
     this.#units.set(repository, units);
     const problems = await repository.checkTerragruntFile(file, { hidesEnvironment: true });
     return { problems, units: units.get(directory) ?? [] };

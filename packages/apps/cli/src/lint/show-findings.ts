@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeLine, groupBy, renderDiagnostic } from "@landform/diagnostics";
+import { type Diagnostic, escapeLine, renderDiagnostic } from "@landform/diagnostics";
 import { diagnosticDocument, formatJson } from "@landform/json-output";
 import { report } from "../views/report.js";
 import type { ViewContext } from "../views/view-context.js";
@@ -23,7 +23,7 @@ function counted(findings: number): string {
 
 /** One line for each rule, the most frequent first. */
 function countsByRule(findings: readonly Diagnostic[]): string {
-  const groups = [...groupBy(findings, ({ code }) => code)].sort(([, a], [, b]) => b.length - a.length);
+  const groups = [...Map.groupBy(findings, ({ code }) => code)].sort(([, a], [, b]) => b.length - a.length);
   return groups.map(([code, { length }]) => `${String(length).padStart(5)}  ${code}\n`).join("");
 }
 

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { nodeConfigFiles } from "@landform/config";
-import { type DiagnosticSink, fileProblem, groupBy } from "@landform/diagnostics";
+import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { type Accepted, baselineFileName, baselineKey, decodeBaseline, encodeBaseline } from "@landform/lint";
 import { findGitTop, isWithin, replaceFile, withSlashes } from "@landform/system";
 
@@ -24,7 +24,7 @@ export async function writeBaselines(
   diags: DiagnosticSink,
 ): Promise<readonly WrittenBaseline[]> {
   const written: WrittenBaseline[] = [];
-  const byFile = groupBy(modules, ({ directory, baselineFile }) =>
+  const byFile = Map.groupBy(modules, ({ directory, baselineFile }) =>
     withSlashes(path.relative(".", baselineFile ?? path.join(homeOfBaseline(directory), baselineFileName))),
   );
   for (const [file, own] of byFile) {

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { escapeLine, groupBy } from "@landform/diagnostics";
+import { escapeLine } from "@landform/diagnostics";
 import type { Component } from "@landform/multi-root";
 import { type TreeLine, treeText } from "./tree.js";
 
@@ -8,7 +8,7 @@ export function inRunOrder(components: readonly Component[], isReversed: boolean
   const edges = components.flatMap(({ name, dependencies = [] }) =>
     dependencies.map((other) => (isReversed ? { from: other, to: name } : { from: name, to: other })),
   );
-  const awaited = groupBy(edges, ({ from }) => from);
+  const awaited = Map.groupBy(edges, ({ from }) => from);
   const ordered: Component[] = [];
   for (let left = components; left.length > 0;) {
     const waiting = new Set(left.map(({ name }) => name));
@@ -55,7 +55,7 @@ export function dotText(components: readonly Component[], withDependencies: bool
 export function directoryTreeText(components: readonly Component[]): string {
   const below = (paths: readonly (readonly string[])[]): readonly TreeLine[] =>
     [
-      ...groupBy(
+      ...Map.groupBy(
         paths.filter(({ length }) => length > 0),
         ([first = ""]) => first,
       ),

@@ -1,4 +1,4 @@
-import { groupBy, type SourceLookup } from "@landform/diagnostics";
+import type { SourceLookup } from "@landform/diagnostics";
 import type { Explanation, OutputExplanation } from "@landform/plan";
 import { causeSteps } from "@landform/project";
 import { TracePrinter } from "./trace-printer.js";
@@ -14,7 +14,7 @@ export function explanationText(
     isOutput: !("causes" in each),
   }));
   const printer = new TracePrinter();
-  const paragraphs = Array.from(groupBy(changes, ({ steps }) => printer.keyOf(steps)).values(), (alike) => {
+  const paragraphs = Array.from(Map.groupBy(changes, ({ steps }) => printer.keyOf(steps)).values(), (alike) => {
     const { steps = [], isOutput } = alike[0] ?? {};
     const lines = isOutput
       ? printer.lines(steps, 6)

@@ -1,7 +1,6 @@
 import { type ConfigResource, formatConfigResource, formatModule, formatResource } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { findCycles, type Graph } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { DrawnVertex } from "@landform/engine";
 
 /** The graph of an operation in Graphviz's language, laid out as by the reference tools, with its cycles highlighted. */
@@ -63,7 +62,7 @@ export function resourceDot(graph: Graph<ConfigResource>): string {
 
 function boxes(resources: readonly ConfigResource[]): string {
   if (resources.length === 0) return nothingToSee;
-  const byModule = groupBy(resources, (resource) => formatModule(resource.module));
+  const byModule = Map.groupBy(resources, (resource) => formatModule(resource.module));
   return Array.from(byModule, ([module, inModule]) => {
     const indent = module === "" ? "  " : "    ";
     const lines = inModule.map((resource) => {

@@ -1,7 +1,6 @@
 import { type ConfigResource, formatModule, formatResource } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { findCycles, type Graph } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { DrawnVertex } from "@landform/engine";
 
 /** The graph of an operation as a Mermaid flowchart. Edges in cycles are red. */
@@ -24,7 +23,7 @@ function flowchart<V extends object>(
     .map((vertex, index) => ({ ...describe(vertex), index, cycle: cycles.get(vertex) }))
     .sort((a, b) => compareStrings(a.group, b.group) || compareStrings(a.label, b.label))
     .map((node, id) => ({ ...node, id }));
-  const declarations = [...groupBy(nodes, ({ group }) => group)].flatMap(([group, members], id) => {
+  const declarations = [...Map.groupBy(nodes, ({ group }) => group)].flatMap(([group, members], id) => {
     const lines = members.map((node) => `n${node.id}[${quoteLabel(node.label)}]`);
     return group === "" ? lines : [`subgraph m${id}[${quoteLabel(group)}]`, ...lines.map(indent), "end"];
   });

@@ -1,4 +1,4 @@
-import { abridge, escapeLine, formatCount, groupBy } from "@landform/diagnostics";
+import { abridge, escapeLine, formatCount } from "@landform/diagnostics";
 import { commandOf, type Dialect, hasFeature, shellWord } from "@landform/dialect";
 import {
   type AdoptedObject,
@@ -76,7 +76,7 @@ function creationParagraphs(
   const step = hasBlocks ? "paste its block into a .tf file, or add -write to get them in a file" : "run its command";
   const heading = `These objects look like ones that the plan would create${file ? "" : `. Before you apply, check each and ${step}`}:`;
   const reasons = Array.from(
-    groupBy(unchecked, ({ reason }) => reason),
+    Map.groupBy(unchecked, ({ reason }) => reason),
     ([reason, group]) =>
       section(
         `Not looked up, because ${reason}:`,
@@ -108,7 +108,7 @@ function ownedLines({ owned }: Adoption): readonly string[] {
 function unlistedLines({ unlisted }: Adoption): readonly string[] {
   if (unlisted.length === 0) return [];
   const lines = Array.from(
-    groupBy(unlisted, ({ needs }) => needs.join(" and ")),
+    Map.groupBy(unlisted, ({ needs }) => needs.join(" and ")),
     ([needs, group]) => {
       const types = abridge(
         group.map(({ type }) => type),

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { abridge, escapeControls, escapeLine, groupBy } from "@landform/diagnostics";
+import { abridge, escapeControls, escapeLine } from "@landform/diagnostics";
 import {
   type DriftChange,
   type DriftFile,
@@ -124,7 +124,7 @@ function pendingText(pending: KeptDrift["pending"]): string {
 }
 
 function objectLines(changes: readonly DriftChange[]): readonly string[] {
-  const objects = groupBy(changes, nameOf);
+  const objects = Map.groupBy(changes, nameOf);
   return [...objects].flatMap(([name, own]) => [`  ${name}`, ...own.flatMap(changeLines)]).map(escapeLine);
 }
 

@@ -1,4 +1,4 @@
-import { abridge, abridgeLine, escapeLine, groupBy, type TextStyle } from "@landform/diagnostics";
+import { abridge, abridgeLine, escapeLine, type TextStyle } from "@landform/diagnostics";
 import {
   type KeptArgument,
   rootBlockLines,
@@ -108,7 +108,7 @@ function closingSections(upgrade: Upgrade): readonly Section[] {
   const unchecked = upgrade.environments.filter(({ verdict }) => verdict === "unchecked");
   const untried = unchecked.filter(({ error, doubt }) => (error ?? doubt) === undefined).map(({ name }) => name);
   const doubts = unchecked.flatMap(({ name, doubt }) => (doubt === undefined ? [] : `${name}, because ${doubt}`));
-  const failed = groupBy(
+  const failed = Map.groupBy(
     unchecked.filter(({ error }) => error !== undefined),
     ({ error }) => error,
   );
@@ -149,7 +149,7 @@ function releaseLines({ releases, environments }: Upgrade): readonly string[] {
     const isUnknown = environments.some(({ verdict }) => verdict === "unchecked");
     return [`No module or provider has another release${isUnknown ? ", as far as that could be checked" : ""}.`];
   }
-  const groups = groupBy(releases, (release) => `${release.source} ${versionsText(release)}`);
+  const groups = Map.groupBy(releases, (release) => `${release.source} ${versionsText(release)}`);
   return [...groups.values()].flatMap((alike) =>
     alike
       .slice(0, 1)
@@ -170,7 +170,7 @@ function editLines({ versionEdits, keptArguments, movedBlocks, files }: Upgrade)
   const listed = new Set([...versionEdits, ...keptArguments, ...movedBlocks].map(({ file }) => file));
   const locks = files.filter((file) => !listed.has(file));
   const short = (version: string): string => `"${version.replace(/^([0-9a-f]{7})[0-9a-f]{25,}$/i, "$1...")}"`;
-  const versions = groupBy(versionEdits, ({ from, to }) =>
+  const versions = Map.groupBy(versionEdits, ({ from, to }) =>
     from === undefined ? short(to) : `${short(from)} -> ${short(to)}`,
   );
   return [
@@ -249,7 +249,7 @@ function headingOf({ address, action }: UpgradeChange): string {
 function pendingLines(changes: readonly UpgradeChange[]): readonly string[] {
   const named = (some: readonly UpgradeChange[]): readonly string[] =>
     Array.from(
-      groupBy(some, headingOf),
+      Map.groupBy(some, headingOf),
       ([heading, alike]) => heading + inEnvironments(alike.map(({ environment }) => environment)),
     );
   const others = changes.filter((change) => !isLoss(change));

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { abridge, escapeLine, groupBy } from "@landform/diagnostics";
+import { abridge, escapeLine } from "@landform/diagnostics";
 import { formatDocument } from "@landform/json-output";
 import type { RootNaming } from "@landform/repository/roots";
 import type { Search, SourceUse, Use } from "@landform/repository/uses";
@@ -25,7 +25,7 @@ export function usesText(subject: string, search: Search<Use>, view: UsesView): 
   const sections = [
     certain.length > 0 ? section(`${counted(certainBlocks.size, "block")} ${verb} ${subject}:`, certain) : [],
     ...Array.from(
-      groupBy(possible, ({ doubt }) => doubt?.detail),
+      Map.groupBy(possible, ({ doubt }) => doubt?.detail),
       ([detail, listed]) => [
         ...section(`${counted(new Set(listed.map(blockOf)).size, "block")} may use ${subject}:`, listed),
         `  ${detail}`,

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { AnalyzedModule } from "@landform/analysis";
 import { checkTestProviders, decodeLandformFile, loadTestFiles } from "@landform/config";
-import { type Diagnostic, DiagnosticList, groupBy, hasErrors, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, type SourceRange } from "@landform/diagnostics";
 import { dialectNamed, hasFeature, languageOf } from "@landform/dialect";
 import { checkVariablesFile } from "@landform/lint";
 import { unknownDialect } from "@landform/project";
@@ -29,7 +29,7 @@ export async function checkDocument(document: Document, workspace: Workspace): P
     const subject = problem.subject ?? problem.related?.[0];
     return subject && posix.dirname(subject.filename) === directory ? [{ ...problem, subject }] : [];
   });
-  const byLine = groupBy(problems, ({ subject }) => `${subject.filename}:${subject.start.line}`);
+  const byLine = Map.groupBy(problems, ({ subject }) => `${subject.filename}:${subject.start.line}`);
   return [...byLine.values()].flatMap((line) =>
     line.filter((problem, index) => !line.slice(0, index).some((earlier) => repeats(problem, earlier))),
   );
@@ -100,7 +100,7 @@ async function checkVariables(document: Document, workspace: Workspace): Promise
   }
   // A value that one root ignores is no mistake if another root uses it.
   const place = ({ summary, subject }: Diagnostic): string => `${summary} ${subject?.start.byte}`;
-  const reports = groupBy(byRoot.flat(), place);
+  const reports = Map.groupBy(byRoot.flat(), place);
   const own = [...reports.values()].flatMap((alike) =>
     alike.length >= roots.length || hasErrors(alike) ? alike.slice(0, 1) : [],
   );

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { type Connection, DiagnosticSeverity, DiagnosticTag, type Diagnostic as Marker } from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
@@ -51,7 +50,7 @@ async function publishAll(
     const document = await workspace.document(path);
     if (isOutdated()) return;
     const problems = document && (await checkDocument(document, workspace).catch((bug) => logBug(connection, bug)));
-    const byFile = groupBy(problems ?? [], ({ subject }) => subject.filename);
+    const byFile = Map.groupBy(problems ?? [], ({ subject }) => subject.filename);
     await publish(path, byFile.get(path) ?? []);
     for (const [other, own] of byFile) if (!workspace.open.has(other) && !shown.has(other)) await publish(other, own);
   }

@@ -2,7 +2,7 @@ import path from "node:path";
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { nodeConfigFiles } from "@landform/config";
 import { formatPath, pathStartsWith } from "@landform/cty";
-import { groupBy, type SourceRange } from "@landform/diagnostics";
+import type { SourceRange } from "@landform/diagnostics";
 import { type Origin, type Plan, undoneDrift } from "@landform/plan";
 import { explainPlan, type Project } from "@landform/project";
 import { decodeText, withSlashes } from "@landform/system";
@@ -85,7 +85,7 @@ export async function driftActions(
 
 export async function driftLenses(document: Document, places: readonly DriftPlace[]): Promise<CodeLens[]> {
   return Array.from(
-    groupBy(await placesIn(document, places), ({ first }) => first),
+    Map.groupBy(await placesIn(document, places), ({ first }) => first),
     ([line, here]) => ({ range: Range.create(line, 0, line, 0), command: keepCommand(here) }),
   );
 }

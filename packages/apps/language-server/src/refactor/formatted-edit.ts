@@ -1,4 +1,4 @@
-import { groupBy, invariant, type TextEdit } from "@landform/diagnostics";
+import { invariant, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import type { WorkspaceEdit } from "vscode-languageserver";
 import type { Document } from "../workspace/document.js";
@@ -7,7 +7,7 @@ import { difference, type Piece, workspaceEdit } from "../workspace/workspace-ed
 
 /** `edits` with the line ends of their files, spaced as `fmt` would. A line that was not formatted before stays as it is. */
 export async function formattedEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {
-  const each = [...groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
+  const each = [...Map.groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
     const document = await workspace.document(filename);
     return document?.file.body.kind === "native" ? formatted(document, own) : own;
   });

@@ -1,5 +1,4 @@
 import type { Environment } from "@landform/analysis";
-import { groupBy } from "@landform/diagnostics";
 
 /**
  * Those of a module's environments that the editor follows: the one named `chosen`, or else those whose names share the
@@ -13,7 +12,7 @@ export function followed(environments: readonly Environment[], chosen: string): 
   const likeness = environments.map(({ name }) => [...wordsOf(name)].filter((word) => words.has(word)).length);
   const best = Math.max(...likeness);
   const nearest = environments.filter((_, index) => likeness[index] === best);
-  return [...groupBy(nearest, ({ moduleDirectory }) => moduleDirectory).values()].flatMap(
+  return [...Map.groupBy(nearest, ({ moduleDirectory }) => moduleDirectory).values()].flatMap(
     (own) => own.find(({ origin }) => origin === "default") ?? own.slice(0, 1),
   );
 }

@@ -1,4 +1,4 @@
-import { type Fix, groupBy, type TextEdit } from "@landform/diagnostics";
+import type { Fix, TextEdit } from "@landform/diagnostics";
 import { CreateFile, Range, TextDocumentEdit, type WorkspaceEdit } from "vscode-languageserver";
 import { uriOf } from "./document.js";
 import type { Workspace } from "./workspace.js";
@@ -9,7 +9,7 @@ export type Action = Pick<Fix, "title" | "edits">;
 /** Convert edits of bytes for the editor. A file that does not exist is created, with the texts of its edits. */
 export async function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): Promise<WorkspaceEdit> {
   const files = await Promise.all(
-    [...groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
+    [...Map.groupBy(edits, ({ filename }) => filename)].map(async ([filename, own]) => {
       const document = await workspace.document(filename);
       const changes = own.map(({ start, end, text }) => ({
         range: document?.rangeOf({ start: { byte: start }, end: { byte: end } }) ?? Range.create(0, 0, 0, 0),

@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { formatProvider, type Provider } from "@landform/addrs";
 import { type AnalyzedModule, type Environment, isConfigurationFile, sourceFile } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
-import { groupBy, invariant } from "@landform/diagnostics";
+import { invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { dataDirectoryOf, lockFileName } from "@landform/installer";
 import { analyzeDirectory, chooseDialect, currentWorkspace, pinFiles } from "@landform/project";
@@ -185,7 +185,7 @@ export class Workspace {
   /** The first `most` calls of a module, in one environment of each root module. */
   async callers(directory: string, most?: number): Promise<readonly Use[]> {
     const others = (await this.environments.of(directory)).filter((each) => each.moduleDirectory !== directory);
-    const byRoot = groupBy(others, ({ moduleDirectory }) => moduleDirectory);
+    const byRoot = Map.groupBy(others, ({ moduleDirectory }) => moduleDirectory);
     return this.uses(
       directory,
       [...byRoot.values()].flatMap((own) => followed(own, this.settings.environment)),

@@ -1,7 +1,7 @@
 import { limits } from "@landform/diagnostics";
-import { escapeRegExp } from "./escape-regexp.js";
 import { toolOf } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
+import { escapeRegExp } from "./escape-regexp.js";
 import { type DirectoryEntry, type FileAccess, isFileProblem } from "./file-access.js";
 
 /** A step of a pattern between slashes. */

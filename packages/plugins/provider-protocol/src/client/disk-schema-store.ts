@@ -88,8 +88,8 @@ function sha256(data: string | Buffer): Buffer {
 
 async function startsWith(file: string, prefix: Buffer): Promise<boolean> {
   await using handle = await open(file);
-    const { buffer } = await handle.read(Buffer.alloc(prefix.length), 0, prefix.length);
-    return buffer.equals(prefix);
+  const { buffer } = await handle.read(Buffer.alloc(prefix.length), 0, prefix.length);
+  return buffer.equals(prefix);
 }
 
 /** A checksum, the lengths of both responses, and the responses. */

@@ -74,10 +74,13 @@ function isDynamicValue(view: unknown): view is Value {
 
 /** `value` for code that may take it for plain data. Its text and JSON are those of the data, and reading a member of that throws. */
 export function forHooks(value: Value): Value {
-  const copy = Object.defineProperties({ ...value }, {
-    toJSON: { value: () => (value.kind === "unknown" ? undefined : toPlain(value)) },
-    toString: { value: () => String(toPlain(value)) },
-  });
+  const copy = Object.defineProperties(
+    { ...value },
+    {
+      toJSON: { value: () => (value.kind === "unknown" ? undefined : toPlain(value)) },
+      toString: { value: () => String(toPlain(value)) },
+    },
+  );
   const isKeyed = value.kind === "known" && (value.type.kind === "map" || value.type.kind === "object");
   for (const name of isKeyed ? asMap(value).keys() : []) {
     const get = (): never => {

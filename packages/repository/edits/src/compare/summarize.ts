@@ -1,5 +1,4 @@
 import path from "node:path";
-import { groupBy } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import type { ComparedEnvironment, Comparison, Seconds, Verdict } from "./comparison.js";
 
@@ -16,7 +15,7 @@ export function summarize(environments: readonly ComparedEnvironment[]): Omit<Co
 
 /** One file in `common` for the most frequent dialect, and one in each directory that has another. */
 export function filesToCommit(dialects: ReadonlyMap<string, string>, common: string | undefined): Comparison["files"] {
-  const [[usual] = []] = [...groupBy([...dialects.values()], (each) => each).values()].sort(
+  const [[usual] = []] = [...Map.groupBy([...dialects.values()], (each) => each).values()].sort(
     (a, b) => b.length - a.length,
   );
   if (usual === undefined) return [];

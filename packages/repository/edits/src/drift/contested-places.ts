@@ -1,7 +1,6 @@
 // Many objects may read one variable and have drifted to different values. No edit of it keeps one without changing the
 // others, and one plan shows that for them all. This file only refuses edits, and never accepts one.
 
-import { groupBy } from "@landform/diagnostics";
 import { isSameValue } from "@landform/plan";
 import type { Draft } from "../files/draft.js";
 import { isPlanned, type Planned } from "../proof/planned.js";
@@ -25,12 +24,12 @@ export interface ContestedPlace {
 
 /** The requests that want many different edits of one place, by root and place. Only a plan shows that they read it. */
 export function rivalRequests(candidates: readonly SharedCandidate[]): readonly (readonly EditRequest[])[] {
-  const byRoot = groupBy(
+  const byRoot = Map.groupBy(
     candidates.flatMap(({ requests }) => requests),
     ({ root }) => root,
   );
   return [...byRoot.values()]
-    .flatMap((requests) => [...groupBy(requests, ({ edits }) => edits.map(placeId).join("\n")).values()])
+    .flatMap((requests) => [...Map.groupBy(requests, ({ edits }) => edits.map(placeId).join("\n")).values()])
     .filter(areManyRivals);
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parseFile } from "@landform/config";
-import { codeOf, groupBy, type TextEdit } from "@landform/diagnostics";
+import { codeOf, type TextEdit } from "@landform/diagnostics";
 import { applyEdits, formatSource } from "@landform/hcl";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { decodeText, encodeLike, plainUtf8, withAppendedText, withLineEndsOf } from "@landform/system";
@@ -55,7 +55,7 @@ export class Draft {
   /** Apply text edits, whose ranges refer to this draft. Returns undefined if they overlap or a file is missing. */
   edit(edits: readonly TextEdit[]): Draft | undefined {
     const files = new Map(this.files);
-    for (const [file, own] of groupBy(edits, ({ filename }) => path.resolve(filename))) {
+    for (const [file, own] of Map.groupBy(edits, ({ filename }) => path.resolve(filename))) {
       const saved = this.#currentContent(file);
       const source = this.source(file);
       if (saved === undefined || source === undefined) return undefined;

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { abridge, groupBy } from "@landform/diagnostics";
+import { abridge } from "@landform/diagnostics";
 import type { RootBlock } from "@landform/repository";
 import { withSlashes } from "@landform/system";
 
@@ -18,7 +18,7 @@ export interface Reached {
 
 /** Keep one entry for each name, and prefer a certain one. */
 export function withoutRepeats(all: readonly Reached[]): readonly Reached[] {
-  return [...groupBy(all, ({ name }) => name).values()].flatMap(
+  return [...Map.groupBy(all, ({ name }) => name).values()].flatMap(
     (alike) => alike.find(({ doubt }) => doubt === undefined) ?? alike.slice(0, 1),
   );
 }
@@ -30,7 +30,7 @@ export function namesOf(reached: readonly Reached[]): readonly string[] {
 /** One sentence for each of the first reasons for doubt. `subject` is what may change them, such as "An edit here". */
 export function doubtSentences(subject: string, reached: readonly Reached[]): readonly string[] {
   const doubtful = reached.filter(({ doubt }) => doubt !== undefined);
-  return [...groupBy(doubtful, ({ doubt }) => doubt)]
+  return [...Map.groupBy(doubtful, ({ doubt }) => doubt)]
     .slice(0, 3)
     .map(([doubt, alike]) => `${subject} may also change ${abridge(namesOf(alike), 3).join(", ")}, because ${doubt}.`);
 }
@@ -39,7 +39,7 @@ export function doubtSentences(subject: string, reached: readonly Reached[]): re
 export function settlingBlocks(reached: readonly Pick<Reached, "rootBlocks">[]): readonly RootBlock[] {
   const all = reached.flatMap(({ rootBlocks = [] }) => rootBlocks);
   return Array.from(
-    groupBy(all, ({ file }) => file),
+    Map.groupBy(all, ({ file }) => file),
     ([file, blocks]) => ({ file, text: [...new Set(blocks.map(({ text }) => text))].join("\n") }),
   );
 }

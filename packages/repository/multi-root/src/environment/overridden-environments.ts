@@ -2,7 +2,7 @@
 // when the roots file overrides TF_WORKSPACE.
 import path from "node:path";
 import { isSameLocation, missingArguments, stateLocation } from "@landform/backends";
-import { DiagnosticList, groupBy, once } from "@landform/diagnostics";
+import { DiagnosticList, once } from "@landform/diagnostics";
 import { declaredBackend } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
 import {
@@ -60,7 +60,7 @@ export async function findOverrides(
 
 /** One sentence for all environments that are overridden in the same way. */
 export function formatOverrides(overrides: readonly Override[]): readonly string[] {
-  return [...groupBy(overrides, ({ text }) => text.join("\n")).values()].map((group) => {
+  return [...Map.groupBy(overrides, ({ text }) => text.join("\n")).values()].map((group) => {
     const names = new Set(group.map(({ root }) => (root === "." ? "this root" : root)));
     return (group[0]?.text ?? []).join(` ${abbreviatedNameList([...names])} `);
   });

@@ -1,5 +1,5 @@
 import { Limiter } from "@landform/dag";
-import { groupBy, once } from "@landform/diagnostics";
+import { once } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { chooseDialect, commonChoice, type DialectChoice, type StateReach, siblingWriter } from "@landform/project";
 import type { RootPlace } from "@landform/repository/roots";
@@ -35,7 +35,7 @@ export class DialectChooser {
     this.#request = request;
     const step = Math.ceil(places.length / sampleSize);
     this.#sample = places.filter((_, index) => index % step === 0);
-    for (const [directory, group] of groupBy(places, (place) => place.directory)) {
+    for (const [directory, group] of Map.groupBy(places, (place) => place.directory)) {
       const siblings = once(() => siblingWriter(group.filter((place) => !request.distant?.has(place))));
       if (group.length > 1) this.#siblings.set(directory, siblings);
     }

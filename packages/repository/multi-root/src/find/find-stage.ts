@@ -1,5 +1,5 @@
 import path from "node:path";
-import { DiagnosticList, escapeRegExp } from "@landform/diagnostics";
+import { DiagnosticList } from "@landform/diagnostics";
 import type { DeclaredBase, DeclaredStage, FindStage } from "@landform/project";
 import { environmentsIn } from "@landform/repository";
 import { type DeclaredRoot, pathOf, runSettingsOfRoot, splitDataDirectory } from "@landform/repository/roots";
@@ -73,7 +73,7 @@ export function stageOfWorkspace(workspace: string, directory: string): string |
 function stageWithWorkspace(workspace: string, declared: readonly DeclaredRoot[]): string | undefined {
   if (declared.some(({ settings }) => settings.workspace === workspace)) return undefined;
   for (const { prefix, workspace: pattern = "" } of declared[0]?.settings.stages ?? []) {
-    const suffix = new RegExp(`^${pattern.split("*").map(escapeRegExp).join("(.+)")}$`).exec(workspace)?.[1];
+    const suffix = new RegExp(`^${pattern.split("*").map(RegExp.escape).join("(.+)")}$`).exec(workspace)?.[1];
     if (suffix !== undefined) return prefix + suffix;
   }
   return undefined;

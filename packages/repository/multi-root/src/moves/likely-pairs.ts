@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { ObjectMove, RootAddress } from "../root-move.js";
 
@@ -59,8 +59,8 @@ export function guessMovedObjects(deleted: readonly PlannedObject[], created: re
   const olds = deleted
     .filter(({ address }) => types.has(address.resource.type))
     .map((each) => toCandidate(each, "before"));
-  const byType = groupBy(olds, ({ type }) => type);
-  const byAddress = groupBy(olds, ({ address }) => formatAbsResourceInstance(address));
+  const byType = Map.groupBy(olds, ({ type }) => type);
+  const byAddress = Map.groupBy(olds, ({ address }) => formatAbsResourceInstance(address));
   const byValue = new Map<string, Candidate[]>();
   for (const old of olds) for (const value of old.values) addToGroup(byValue, `${old.type} ${value}`, old);
   const pairs = created
@@ -121,7 +121,7 @@ function pairScore(from: Candidate, to: Candidate): number {
 /** The best-scoring pair for each object on one side. An object whose best pairs tie gets none. */
 function bestPairs(pairs: readonly Pair[], side: "from" | "to"): ReadonlySet<Pair> {
   return new Set(
-    [...groupBy(pairs, (pair) => pair[side]).values()].flatMap((group) => {
+    [...Map.groupBy(pairs, (pair) => pair[side]).values()].flatMap((group) => {
       const [first, second] = group.toSorted((a, b) => b.score - a.score);
       return first === undefined || first.score === second?.score ? [] : first;
     }),

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { pathOf, pathRefersToRoot } from "@landform/repository/roots";
 import { isEmptyState } from "@landform/state";
 import { GitFailure } from "../changes/git-changes.js";
@@ -53,7 +52,7 @@ export async function renamedRoots(
     pairs.every(
       (other) => other === pair || (other.old !== pair.old && other.to !== pair.to) || other.score < pair.score,
     );
-  const directories = groupBy(set.roots.values(), pathOf);
+  const directories = Map.groupBy(set.roots.values(), pathOf);
   return new Map(
     pairs.filter(isBest).map(({ old, to, count }) => {
       const suffix = old.name.slice(pathOf(old).length);

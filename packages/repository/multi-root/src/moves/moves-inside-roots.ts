@@ -1,7 +1,7 @@
 // The part of `moves -all` that `moves` does for one environment.
 import path from "node:path";
 import { formatMoveEndpoint } from "@landform/addrs";
-import { groupBy, hasErrors } from "@landform/diagnostics";
+import { hasErrors } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { isReplace } from "@landform/plan";
 import { findProjectMoves, type PlanToReview } from "@landform/project";
@@ -54,7 +54,7 @@ export async function findMovesInsideRoots(
 /** Merge the blocks of each root module's environments, without repeats. */
 export function movesByModule(roots: readonly MovesInsideRoot[]): readonly MovesInModule[] {
   const proposing = roots.filter(({ found }) => found.blocks.length > 0);
-  return [...groupBy(proposing, ({ project }) => path.resolve(project.directory)).values()].flatMap((group) => {
+  return [...Map.groupBy(proposing, ({ project }) => path.resolve(project.directory)).values()].flatMap((group) => {
     const all = group.flatMap(({ found }) => found.blocks);
     const byEnds = new Map(all.map((block) => [[block.from, block.to].map(formatMoveEndpoint).join("\n"), block]));
     const blocks = [...byEnds.values()];

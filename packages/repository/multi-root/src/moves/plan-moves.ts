@@ -1,5 +1,5 @@
 import { Limiter } from "@landform/dag";
-import { addToGroup, type Diagnostic, DiagnosticList, groupBy, invariant } from "@landform/diagnostics";
+import { addToGroup, type Diagnostic, DiagnosticList, invariant } from "@landform/diagnostics";
 import { hideKeys, type PlanRequest, type Project } from "@landform/project";
 import { rootError, splitNameAndCommit } from "@landform/repository/roots";
 import type { State } from "@landform/state";
@@ -101,10 +101,10 @@ export async function planMoves(
   const routes = [...renames, ...pending.map(({ from, to }) => ({ from: from.root, to: to.root }))];
   const involved = new Set(routes.flatMap(({ from, to }) => [from, to]));
   const { states, conflicts } = copyObjects(new Map([...statesNow()].filter(([name]) => involved.has(name))), pending);
-  const arrivals = groupBy(pending, ({ to }) => to.root);
+  const arrivals = Map.groupBy(pending, ({ to }) => to.root);
   for (const [name, objects] of arrivals) add(name, incomingMoveProblems(name, objects, conflicts, read));
   const named = (name: string) => ({ name, project: read.get(name)?.project });
-  for (const [name, own] of groupBy(routes, ({ to }) => to))
+  for (const [name, own] of Map.groupBy(routes, ({ to }) => to))
     for (const source of new Set(own.map(({ from }) => from)))
       add(name, await decryptionErrors(named(source), named(name)));
   const protectedMoves = new ProtectedMoves({ renamed: renames.flatMap(movesOfRename), moved: pending }, read, states);
@@ -206,7 +206,7 @@ function renameNotes(name: string, renames: readonly PendingRename[]): readonly 
 }
 
 function movesNotes(name: string, pending: readonly ObjectMove[]): readonly string[] {
-  const routes = groupBy(pending.filter(movesManagedObject), ({ from, to }) => {
+  const routes = Map.groupBy(pending.filter(movesManagedObject), ({ from, to }) => {
     if (from.root === name) return `to ${to.root}`;
     return to.root === name ? `here from ${from.root}` : "";
   });

@@ -6,7 +6,7 @@ import {
   unprotectedMoveError,
   writtenProtection,
 } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { followMovedBlocks } from "@landform/engine";
 import { hideKeys, type Project, type ProjectPlan } from "@landform/project";
 import type { State } from "@landform/state";
@@ -37,7 +37,7 @@ export class ProtectedMoves {
   ) {
     const onward = new Map(moved.map(({ from, to }) => [formatRootAddress(from), to]));
     const whole = renamed.map(({ from, to }) => ({ from, to: onward.get(formatRootAddress(to)) ?? to }));
-    this.#routes = [...groupBy([...whole, ...moved], ({ from, to }) => `${from.root}\0${to.root}`).values()];
+    this.#routes = [...Map.groupBy([...whole, ...moved], ({ from, to }) => `${from.root}\0${to.root}`).values()];
     this.#parties = parties;
     this.#states = states;
   }

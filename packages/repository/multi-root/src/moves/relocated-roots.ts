@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { nameAtCommit, pathOf } from "@landform/repository/roots";
 import { RootHistory, withRootName } from "../changes/root-history.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
@@ -52,7 +51,7 @@ export async function findRootsWithMovedState(
     commits.set(name, (await changes.commitsWithOtherState(root)).slice(0, mostCommits));
   for (const { before } of recent) {
     const concerned = roots.filter(({ name }) => !found.has(name) && commits.get(name)?.includes(before));
-    for (const [directory, members] of groupBy(concerned, ({ root }) => pathOf(root)))
+    for (const [directory, members] of Map.groupBy(concerned, ({ root }) => pathOf(root)))
       for (const [name, left] of await abandonedStatesIn(directory, before, members, search)) found.set(name, left);
   }
   return found;

@@ -2,7 +2,6 @@
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { isSameLocation, type StateLocation } from "@landform/backends";
-import { groupBy } from "@landform/diagnostics";
 import { isScriptFile } from "@landform/hcl";
 import { rootsFileName } from "@landform/repository";
 import { Picture } from "@landform/repository/picture";
@@ -125,7 +124,7 @@ export class StateChanges {
       ...modules,
     ]);
     const index = new ChangeIndex({ top: this.#realPathOf(change.top), files }, modules, this.#tree);
-    const configurations = groupBy([...change.files].filter(isConfigurationFile), (file) => path.dirname(file));
+    const configurations = Map.groupBy([...change.files].filter(isConfigurationFile), (file) => path.dirname(file));
     this.#indexes.set(change, { index, configurations });
     return { index, configurations };
   }

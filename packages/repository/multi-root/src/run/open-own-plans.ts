@@ -1,5 +1,5 @@
 import { contract, findCycles, Limiter, topologicalOrder } from "@landform/dag";
-import { type Diagnostic, fileProblem, groupBy, hasErrors, shape } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, shape } from "@landform/diagnostics";
 import type { RootRecord } from "@landform/plan";
 import { readPlanBytes, readPlanRecord } from "@landform/project";
 import { declaredDependencies, sharedVariableNames } from "@landform/repository/picture";
@@ -49,7 +49,7 @@ export async function openPerRootPlanFiles(
   const opened = await Promise.all(roots.map((root) => limiter.run(() => open(root))));
   const plans = opened.filter((plan) => plan !== undefined);
   if (plans.length < opened.length) return undefined;
-  const byMode = groupBy(
+  const byMode = Map.groupBy(
     plans.filter(({ former }) => former === undefined),
     ({ shown }) => shown?.plan.mode ?? "normal",
   );
@@ -61,7 +61,7 @@ export async function openPerRootPlanFiles(
 }
 
 function fileProblems(roots: readonly Root[], files: OwnPlanFiles): readonly Diagnostic[] {
-  return [...groupBy(roots, (root) => planFileOf(root, files))].flatMap(([file, members]) => {
+  return [...Map.groupBy(roots, (root) => planFileOf(root, files))].flatMap(([file, members]) => {
     const names = abbreviatedNameList(members.map(({ name }) => name));
     if (file === undefined) {
       const detail = `The extra_arguments of some units name a saved plan, but these have none: ${names}. Apply the two groups one after the other.`;

@@ -1,6 +1,6 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { stringValue } from "@landform/cty";
-import { abridge, groupBy } from "@landform/diagnostics";
+import { abridge } from "@landform/diagnostics";
 import { formatValue } from "@landform/hcl";
 import { rootsFileName } from "@landform/repository";
 import { abbreviatedNameList, latestName, pathRefersToRoot } from "@landform/repository/roots";
@@ -60,7 +60,7 @@ export async function describeRemovedRoots(
 /** A phrase that counts and lists a state's resources. Instance keys are left out, because they can be secret. */
 function listObjects(state: State): string {
   const addresses = addressesIn(state).filter(({ resource }) => resource.mode === "managed");
-  const resources = [...groupBy(addresses, (address) => formatConfigResource(configResourceOf(address)))].map(
+  const resources = [...Map.groupBy(addresses, (address) => formatConfigResource(configResourceOf(address)))].map(
     ([name, { length }]) => (length === 1 ? name : `${name} (${length})`),
   );
   return `its ${addresses.length === 1 ? "object" : `${addresses.length} objects`}: ${abridge(resources, 30).join(", ")}`;

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
 import { indexStep, type Path, plainKey } from "@landform/cty";
-import { groupBy, parseShape, shape } from "@landform/diagnostics";
+import { parseShape, shape } from "@landform/diagnostics";
 import type { StateFile } from "@landform/state";
 
 /**
@@ -70,7 +70,7 @@ export function encodeMarks(marks: StoredMarks, snapshot: Snapshot, variables?: 
   const document: MarksDocument = {
     version: 1,
     snapshot: isCurrent ? snapshotId(snapshot) : "",
-    objects: [...groupBy(entries, ({ paths }) => JSON.stringify(paths)).values()].map((group) => ({
+    objects: [...Map.groupBy(entries, ({ paths }) => JSON.stringify(paths)).values()].map((group) => ({
       paths: group[0]?.paths ?? [],
       addresses: group.map(({ address }) => address).sort(),
     })),

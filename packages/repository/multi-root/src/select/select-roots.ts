@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import { sharedStateErrors, sharedStateWarnings } from "@landform/repository/picture";
 import { abbreviatedNameList } from "@landform/repository/roots";
 import type { AffectedRoots } from "../changes/affected-roots.js";
@@ -127,7 +127,7 @@ function problemsOf(roots: readonly LinkedRoot[], run: RootsRun): ReadonlyMap<Li
   const all = roots.flatMap((root) =>
     [...root.diagnostics, ...addressErrorsInRoot(root, run.options)].map((problem) => ({ root, problem })),
   );
-  const same = groupBy(all, ({ root, problem: { severity, summary, detail, subject } }) => {
+  const same = Map.groupBy(all, ({ root, problem: { severity, summary, detail, subject } }) => {
     if (subject) return JSON.stringify([summary, detail, path.resolve(subject.filename), subject.start.byte]);
     return JSON.stringify([summary, detail, severity === "error" && root.name]);
   });

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { abridge, type Diagnostic, groupBy } from "@landform/diagnostics";
+import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
 import { abbreviatedNameList } from "@landform/repository/roots";
 import type { Root, RootSet } from "../root.js";
@@ -7,7 +7,7 @@ import type { Root, RootSet } from "../root.js";
 /** One sentence for each `skip` and `exclude` block that keeps some of `roots` out of the command. */
 export function exclusionNotes(roots: readonly Root[], set: RootSet): readonly string[] {
   const excluded = roots.filter(({ unit }) => unit?.isExcluded);
-  return [...groupBy(excluded, (root) => describeExclusion(root, set))].map(([cause, members]) => {
+  return [...Map.groupBy(excluded, (root) => describeExclusion(root, set))].map(([cause, members]) => {
     const sentence = `Left out by ${cause}: ${abbreviatedNameList(members.map(({ name }) => name))}.`;
     const isInherited = members.some(({ unit }) => unit?.described?.exclusion?.setting === "inherited skip");
     return isInherited
@@ -22,7 +22,7 @@ export function reasonNotes(
   reasons: ReadonlyMap<string, string> | undefined,
 ): readonly string[] {
   const explained = names.filter((name) => reasons?.has(name));
-  return [...groupBy(explained, (name) => reasons?.get(name) ?? "")].map(
+  return [...Map.groupBy(explained, (name) => reasons?.get(name) ?? "")].map(
     ([reason, members]) => `Affected because ${reason}: ${abbreviatedNameList(members)}`,
   );
 }
@@ -55,7 +55,7 @@ export function assumedUnaffectedNotes(names: readonly string[]): readonly strin
 }
 
 function doubtLines(doubts: ReadonlyMap<string, string>): string {
-  const byReason = [...groupBy(doubts.keys(), (name) => doubts.get(name) ?? "")];
+  const byReason = [...Map.groupBy(doubts.keys(), (name) => doubts.get(name) ?? "")];
   return abridge(
     byReason.map(([reason, names]) => `  ${abbreviatedNameList(names)} (${reason})`),
     20,

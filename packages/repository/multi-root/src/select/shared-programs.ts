@@ -1,5 +1,5 @@
 import type { ModuleNode } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
 import { pathOf, rootError } from "@landform/repository/roots";
 import type { LoadedRoot } from "../loaded-root.js";
@@ -11,7 +11,7 @@ import type { LoadedRoot } from "../loaded-root.js";
  */
 export function sharedDirectoryErrors(roots: readonly LoadedRoot[]): readonly Diagnostic[] {
   const environments = roots.filter(({ settings }) => settings.instance !== undefined);
-  return [...groupBy(environments, pathOf)].flatMap(([directory, group]) => {
+  return [...Map.groupBy(environments, pathOf)].flatMap(([directory, group]) => {
     const unchecked = group.length > 1 ? group.filter(({ settings }) => settings.separateFiles !== true) : [];
     const [block] = unchecked.flatMap(({ project }) => blocksStartingPrograms(project.root));
     if (block === undefined) return [];

@@ -1,7 +1,7 @@
 import { formatResource } from "@landform/addrs";
 import { type Backend, defaultWorkspace, stateLocation } from "@landform/backends";
 import { Limiter } from "@landform/dag";
-import { groupBy, hasErrors } from "@landform/diagnostics";
+import { hasErrors } from "@landform/diagnostics";
 import { openBackend, type Project, settingsInUse } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
 import type { Picture } from "@landform/repository/picture";
@@ -19,7 +19,7 @@ const mostNamed = 5;
 export async function leftOutWorkspacesNote(set: SelectedRoots, run: RootsRun): Promise<string | undefined> {
   const selected = new Set(set.selected);
   // Whoever selects only some environments of a directory expects to leave out the rest.
-  const whole = [...groupBy([...set.allRoots.values()], pathOf)].filter(([, roots]) =>
+  const whole = [...Map.groupBy([...set.allRoots.values()], pathOf)].filter(([, roots]) =>
     roots.every(({ name }) => selected.has(name)),
   );
   const limiter = new Limiter(run.rootParallelism);

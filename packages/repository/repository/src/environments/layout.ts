@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { isVariablesFile, variablesIn } from "@landform/analysis";
 import { compareStrings } from "@landform/cty";
-import { addToGroup, DiagnosticList, groupBy } from "@landform/diagnostics";
+import { addToGroup, DiagnosticList } from "@landform/diagnostics";
 import { ancestorsOf, realPath, withSlashes } from "@landform/system";
 import { namesIn, undefinedOnError } from "../file-reader.js";
 import { noSettings } from "../find/expand-roots.js";
@@ -59,7 +59,7 @@ export class Layout {
     this.#top = top;
     this.#scanner = scanner;
     this.#directories = directories;
-    this.#units = groupBy(units, ({ module }) => module);
+    this.#units = Map.groupBy(units, ({ module }) => module);
     const unitDirectories = new Set(units.map(({ directory }) => directory));
     const onlySharesFiles = sharedFilesDirectoryTest(top, directories, scanner);
     const isModule = (directory: Directory): boolean => {
@@ -201,7 +201,7 @@ export class Layout {
       (root) => root.settings.range !== undefined && !unitDirectories.has(directory.directoryOf(root)),
     );
     for (const each of [filename, ...directory.file.filesRead]) this.filesRead.add(each);
-    for (const [module, environments] of groupBy(roots, (root) => path.join(base, pathOf(root)))) {
+    for (const [module, environments] of Map.groupBy(roots, (root) => path.join(base, pathOf(root)))) {
       const described = environments.map(({ name, settings }): PlainRoot => {
         for (const each of settings.filesRead ?? []) this.filesRead.add(each);
         const suffix = settings.instance === undefined ? "" : `@${settings.instance}`;

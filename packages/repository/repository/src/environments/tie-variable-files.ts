@@ -1,5 +1,5 @@
 import path from "node:path";
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import { ancestorsOf, isWithin } from "@landform/system";
 
 export interface Candidates {
@@ -79,5 +79,5 @@ interface RootIndex {
 function indexRoots(roots: readonly string[], variablesOf: Candidates["variablesOf"]): RootIndex {
   const byVariable = new Map<string, string[]>();
   for (const root of roots) for (const name of variablesOf(root).keys()) addToGroup(byVariable, name, root);
-  return { byName: groupBy(roots, (root) => path.basename(root)), byVariable };
+  return { byName: Map.groupBy(roots, (root) => path.basename(root)), byVariable };
 }

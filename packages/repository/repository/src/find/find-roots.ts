@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { compareStrings } from "@landform/cty";
-import { type Diagnostic, type DiagnosticSink, groupBy } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { realPath } from "@landform/system";
 import { rootError } from "../root.js";
 import { splitLabel } from "./expand-roots.js";
@@ -97,7 +97,7 @@ function rootOrModuleError(name: string): Diagnostic {
 
 /** A test for whether a path is one of `directories`. It ignores letter case where the file system does. */
 function createDirectoryMatcher(directories: readonly string[]): (directory: string) => boolean {
-  const spellings = groupBy(new Set(directories), (each) => each.toLowerCase());
+  const spellings = Map.groupBy(new Set(directories), (each) => each.toLowerCase());
   const idOf = (each: string) => statSync(each, { bigint: true, throwIfNoEntry: false })?.ino;
   return (directory) =>
     (spellings.get(directory.toLowerCase()) ?? []).some((each) => each === directory || idOf(each) === idOf(directory));

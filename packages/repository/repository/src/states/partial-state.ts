@@ -2,7 +2,6 @@
 import path from "node:path";
 import { isSameLocation, type StateLocation } from "@landform/backends";
 import { objectValue, stringValue, withoutMarksDeep } from "@landform/cty";
-import { escapeRegExp } from "@landform/diagnostics";
 import { membersOf, unknownVariable as placeholder, type UnitDraft } from "@landform/terragrunt";
 import type { ModuleScanner } from "../find/module-scanner.js";
 import type { RootSource } from "../root-source.js";
@@ -34,7 +33,7 @@ export async function partialStateOf(root: RootSource, scanner: ModuleScanner): 
 
 /** Whether some values for the placeholders in `partial` make it the location `other`. */
 export function agreesInKnownParts(partial: StateLocation, other: StateLocation): boolean {
-  const pattern = new RegExp(`^${partial.key.split(placeholder).map(escapeRegExp).join('[^"]*')}$`);
+  const pattern = new RegExp(`^${partial.key.split(placeholder).map(RegExp.escape).join('[^"]*')}$`);
   const server = partial.server.includes(placeholder) ? "" : partial.server;
   return pattern.test(other.key) && isSameLocation({ key: other.key, server }, other);
 }

@@ -1,5 +1,5 @@
 import { compareStrings } from "@landform/cty";
-import { addToGroup, type Diagnostic, engineLimitOf, groupBy } from "@landform/diagnostics";
+import { addToGroup, type Diagnostic, engineLimitOf } from "@landform/diagnostics";
 import type { Picture } from "../picture/picture.js";
 import { type Doubt, either, type Flow, memberOf, noted, record, tracesIn } from "./flow.js";
 import { directoryOf, type LinkedRoot, linkedRoots, modulesOf, writtenRange } from "./linked-root.js";
@@ -71,7 +71,7 @@ function searchOnce(
   earlier: readonly Carrier[],
 ) {
   let hasUnclearReads = false;
-  const byName = groupBy(earlier, ({ name }) => name);
+  const byName = Map.groupBy(earlier, ({ name }) => name);
   const possibleOutputs: OtherRoots["possibleOutputs"] = (reader, cause) => {
     hasUnclearReads = true;
     return record(byName.keys(), (name) =>

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { argumentOf, keysOf } from "@landform/analysis";
 import type { ResourceConfig } from "@landform/config";
-import { groupBy, type SourceRange } from "@landform/diagnostics";
+import type { SourceRange } from "@landform/diagnostics";
 import { soleOwner } from "../picture/upstream.js";
 import { type BlockReads, blockReadsIn } from "./block-reads.js";
 import {
@@ -50,7 +50,7 @@ export class RootFlows {
     this.root = root;
     this.#subjects = subjects;
     this.#others = others;
-    this.#reads = groupBy(root.reads, ({ address }) => address);
+    this.#reads = Map.groupBy(root.reads, ({ address }) => address);
     this.#unit = root.syntax && new UnitFlows(root.syntax, (...request) => this.#dependencyOutputs(...request));
     this.modules =
       root.loaded &&

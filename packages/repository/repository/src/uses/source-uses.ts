@@ -11,7 +11,7 @@ import {
   parseProviderSource,
 } from "@landform/addrs";
 import { allResources } from "@landform/config";
-import { type Diagnostic, groupBy, quoted, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, quoted, type SourceRange } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { lockFileName, readLockFile } from "@landform/installer";
 import type { Picture } from "../picture/picture.js";
@@ -96,7 +96,7 @@ async function providerUses(root: LinkedRoot, isWanted: (provider: Provider) => 
       constraints: [],
     })),
   ]);
-  const bySource = groupBy(
+  const bySource = Map.groupBy(
     needs.filter(({ provider }) => isWanted(provider)),
     ({ provider }) => formatProvider(provider),
   );

@@ -1,5 +1,5 @@
 import { asString, withoutMarks } from "@landform/cty";
-import { DiagnosticList, groupBy } from "@landform/diagnostics";
+import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate, type FunctionCallExpression } from "@landform/hcl";
 import type { DependencySyntax, UnitBlockSyntax, UnitFileSyntax } from "@landform/terragrunt";
 import type { BlockReads } from "./block-reads.js";
@@ -110,6 +110,6 @@ export class UnitFlows {
 /** An object that has each flow at its path. */
 function nested(members: readonly (readonly [readonly string[], Flow])[]): Flow {
   if (members.every(([path]) => path.length === 0)) return either(members.map(([, flow]) => flow));
-  const byName = groupBy(members, ([[name = ""]]) => name);
+  const byName = Map.groupBy(members, ([[name = ""]]) => name);
   return record(byName.keys(), (name) => nested((byName.get(name) ?? []).map(([path, flow]) => [path.slice(1), flow])));
 }

@@ -9,7 +9,7 @@ import {
   type Path,
   type Value,
 } from "@landform/cty";
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import { type AttributeCause, type Cause, type Change, givenSecret, isRefiled, isReplace } from "@landform/plan";
 import { attributeAtPath, markSensitive } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
@@ -169,7 +169,7 @@ function fromProvider(
 const changedKeys = memoize((differences: ReadonlySet<Difference>) =>
   memoize((change: Change): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
     const steps = [...differences].flatMap(({ cause }) => changedLeavesAt(change, cause.path).map(stepsOf));
-    const byName = groupBy(steps, ([name = ""]) => name);
+    const byName = Map.groupBy(steps, ([name = ""]) => name);
     return new Map(Array.from(byName, ([name, alike]) => [name, new Set(alike.map(([, key]) => key))]));
   }),
 );

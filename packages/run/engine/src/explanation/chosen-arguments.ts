@@ -1,7 +1,6 @@
 // What decides which argument gives the result of `coalesce`, `merge`, `lookup` and a conditional.
 
 import { asMap, type Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import {
   type Expression,
   type FunctionCallExpression,
@@ -44,7 +43,7 @@ const repeatedKeys = oncePerValue(
     if (maps.length > 1 && keys.includes(undefined)) return "unknown";
     const all = keys.flatMap((each) => each ?? []);
     scope.budget.spend(all.length);
-    return new Set([...groupBy(all, (key) => key)].flatMap(([key, alike]) => (alike.length > 1 ? key : [])));
+    return new Set([...Map.groupBy(all, (key) => key)].flatMap(([key, alike]) => (alike.length > 1 ? key : [])));
   },
 );
 

@@ -1,5 +1,5 @@
 import { asBool, elementsOf, isWhollyKnown, lengthOf, type Value } from "@landform/cty";
-import { DiagnosticList, groupBy, memoize } from "@landform/diagnostics";
+import { DiagnosticList, memoize } from "@landform/diagnostics";
 import { type Expression, evaluate } from "@landform/hcl";
 import { anyKey, type SelectorStep, stepOf } from "../evaluate/selector.js";
 import { type Evaluation, guessed, nestedEvaluation, oncePerValue } from "./evaluation.js";
@@ -94,7 +94,9 @@ function elementsAt(collection: Value, step: SelectorStep): readonly Element[] {
 /** The elements of a known collection. */
 export const listElements = memoize((collection: Value): readonly Element[] => [...elementsOf(collection)]);
 
-const elementsByKey = memoize((collection: Value) => groupBy(listElements(collection), ([key]) => String(stepOf(key))));
+const elementsByKey = memoize((collection: Value) =>
+  Map.groupBy(listElements(collection), ([key]) => String(stepOf(key))),
+);
 
 /** The number of elements, if they are known. */
 export function sizeOf(outcome: Outcome): number | undefined {

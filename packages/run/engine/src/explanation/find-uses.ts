@@ -1,5 +1,5 @@
 import { isWhollyKnown, type Value } from "@landform/cty";
-import { DiagnosticList, groupBy, memoize } from "@landform/diagnostics";
+import { DiagnosticList, memoize } from "@landform/diagnostics";
 import {
   type BinaryExpression,
   type ConditionalExpression,
@@ -230,7 +230,7 @@ function keysIn(collection: Expression, key: Expression, context: UseContext): r
   const step = staticKey(key, context);
   const [scope] = context.evaluations;
   if (step !== anyKey || scope === undefined) return [[step, context]];
-  const groups = groupBy(context.evaluations, (each) => stepIn(key, each));
+  const groups = Map.groupBy(context.evaluations, (each) => stepIn(key, each));
   const inner = groups.has(anyKey) ? undefined : forEachOf(groups.size, context);
   if (!groups.has(anyKey) && groups.size === sizeOf(outcomeOf(collection, scope))) return [[anyKey, context]];
   if (inner === undefined) return [[anyKey, { ...context, evaluations: context.evaluations.map(guessed) }]];

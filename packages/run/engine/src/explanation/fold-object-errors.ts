@@ -8,7 +8,7 @@ import {
   parseAbsResourceInstance,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import { type Diagnostic, groupBy, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { commandFor, commandOf, type Dialect } from "@landform/dialect";
 import type { ResourceState, State } from "@landform/state";
 import { addressWords, objectsIn, someAddresses } from "../address-words.js";
@@ -33,7 +33,7 @@ const connectionFailure =
  */
 export function foldObjectErrors(diagnostics: readonly Diagnostic[], input: Input): readonly Diagnostic[] {
   if (!hasErrors(diagnostics)) return diagnostics;
-  const groups = groupBy(diagnostics, (diagnostic) => causeOf(diagnostic) ?? {});
+  const groups = Map.groupBy(diagnostics, (diagnostic) => causeOf(diagnostic) ?? {});
   return [...groups.values()].flatMap((alike) => {
     const [first, ...others] = alike.toSorted((a, b) => objectOf(a).localeCompare(objectOf(b), "en"));
     return first === undefined ? [] : folded(first, others, input);

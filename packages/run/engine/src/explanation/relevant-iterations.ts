@@ -1,5 +1,5 @@
 import { dynamicUnknown, type Value } from "@landform/cty";
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import { type Expression, type ForExpression, traversalsIn } from "@landform/hcl";
 import { anyKey, keyOf, matches, type SelectorStep, stepOf } from "../evaluate/selector.js";
 import { type Evaluation, guessed, nestedEvaluation } from "./evaluation.js";
@@ -77,7 +77,7 @@ export function elementGiving(
   if (!known.has(loop)) {
     const elements = (sizeOf(collection) ?? 0) > maxIterations ? listElements(collection) : [];
     const keyFor = (element: Element) => stepIn(key, nestedEvaluation(parent, loopOf(loop).bind(element)));
-    known.set(loop, groupBy(elements, keyFor));
+    known.set(loop, Map.groupBy(elements, keyFor));
   }
   const [only, rival] = known.get(loop)?.get(step) ?? [];
   return only && rival === undefined ? keyOf(stepOf(only[0])) : undefined;

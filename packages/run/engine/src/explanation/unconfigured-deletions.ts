@@ -1,6 +1,6 @@
 import { type AbsProviderConfig, type AbsResourceInstance, formatAbsProviderConfig } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import { someAddresses } from "../address-words.js";
@@ -38,7 +38,7 @@ export function unconfiguredDeletions(
       if (found !== undefined) used.add(formatAbsProviderConfig(found));
     }
   }
-  return [...groupBy(deletions, ({ provider }) => formatAbsProviderConfig(provider))].flatMap(([name, alike]) =>
+  return [...Map.groupBy(deletions, ({ provider }) => formatAbsProviderConfig(provider))].flatMap(([name, alike]) =>
     used.has(name) || alike[0] === undefined
       ? []
       : { provider: alike[0].provider, objects: alike.map(({ address }) => address) },

@@ -2,7 +2,6 @@ import { formatAbsResource, type InstanceKey } from "@landform/addrs";
 import { ModuleValues, type ResourceValue } from "@landform/analysis";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { dynamicNull, dynamicUnknown, objectValue, tupleValue, type Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { type Dialect, languageOf } from "@landform/dialect";
 import type { FunctionOptions } from "@landform/lang";
 import { isComplete, type Plan, type ResourceInstanceChange } from "@landform/plan";
@@ -42,7 +41,7 @@ export function valuesOfPlan(input: ExplainInput, sources: ReferenceSources): Mo
 /** The plan says which instances a resource has, because its `count` or `for_each` may not be known here. */
 function plannedResources(input: ExplainInput, sources: ReferenceSources): ResourceValue {
   const { plan } = input;
-  const changes = groupBy(plan.changes, ({ address }) => formatAbsResource(address));
+  const changes = Map.groupBy(plan.changes, ({ address }) => formatAbsResource(address));
   const computed = new Map<string, Value | undefined>();
   return ({ node, address: module }, block) => {
     const isOneModule = sources

@@ -1,7 +1,6 @@
 // The local values with which the engine verifies what a TypeScript program has assumed. Nothing refers to them.
 import { checkLocalPrefix, type ModuleNode } from "@landform/config";
 import { type Graph, GraphDraft, reachable } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { inModule } from "../config-tree.js";
 import type { ConfigVertex, LocalVertex, Vertex } from "./vertex.js";
@@ -26,7 +25,7 @@ export function checkAddress(check: ProgramCheck): string {
 /** The checks of each module, in the order in which its program made them. */
 export function checksByModule(checks: readonly ProgramCheck[]): ReadonlyMap<ModuleNode, readonly ProgramCheck[]> {
   const numberOf = ({ config }: ProgramCheck): number => Number(config.name.slice(checkLocalPrefix.length));
-  return groupBy(
+  return Map.groupBy(
     checks.toSorted((a, b) => numberOf(a) - numberOf(b)),
     ({ module }) => module,
   );

@@ -1,7 +1,7 @@
 import { formatAbsProviderConfig, formatModule, type Module, moduleOf } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { moduleAt } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf, type Dialect } from "@landform/dialect";
 import type { ResourceState } from "@landform/state";
 import { addressWords, objectsIn, someAddresses } from "../address-words.js";
@@ -23,7 +23,7 @@ interface Input {
  */
 export function removedProviderErrors(stranded: readonly ResourceState[], input: Input): readonly Diagnostic[] {
   const withObjects = stranded.filter(({ instances }) => instances.size > 0);
-  const groups = groupBy(withObjects, ({ provider }) => {
+  const groups = Map.groupBy(withObjects, ({ provider }) => {
     const call = missingCall(provider.module, input.config);
     return call === undefined ? formatAbsProviderConfig(provider) : formatModule(call);
   });

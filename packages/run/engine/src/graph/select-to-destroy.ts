@@ -8,7 +8,7 @@ import {
   moduleOf,
   modulesEqual,
 } from "@landform/addrs";
-import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
+import { addToGroup, memoize } from "@landform/diagnostics";
 import type { ResourceState } from "@landform/state";
 import type { StateIndex } from "../state-index.js";
 import type { Selection } from "./selection.js";
@@ -99,7 +99,7 @@ function dependenciesOf(resource: ResourceState, { byConfigResource }: StateInde
   });
 }
 
-const byModuleInstance = memoize((group: Group) => groupBy(group, ({ module }) => formatModuleInstance(module)));
+const byModuleInstance = memoize((group: Group) => Map.groupBy(group, ({ module }) => formatModuleInstance(module)));
 
 function dependentsIn(state: StateIndex): Neighbours {
   const ofGroup = new Map<Group, ResourceState[]>();

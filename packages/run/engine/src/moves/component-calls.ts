@@ -1,5 +1,5 @@
 import { formatAbsProviderConfig, formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
-import { groupBy, hasErrors } from "@landform/diagnostics";
+import { hasErrors } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
@@ -101,8 +101,8 @@ export function conflictingPairs(calls: readonly TriedCall[], evident: ReadonlyM
   const isShared = sharedMembersOf(renames);
   const isEvident = ([vacancy]: Pair): boolean => evident.has(vacancy);
   return renames.flatMap((rename) =>
-    [...groupBy(rename.pairs, ([{ address }]) => blockIn(rename.module, address))].flatMap(([member = "", pairs]) =>
-      isShared(rename, member) || !pairs.every(isEvident) ? pairs.filter(isEvident) : [],
+    [...Map.groupBy(rename.pairs, ([{ address }]) => blockIn(rename.module, address))].flatMap(
+      ([member = "", pairs]) => (isShared(rename, member) || !pairs.every(isEvident) ? pairs.filter(isEvident) : []),
     ),
   );
 }
@@ -115,7 +115,7 @@ function keepingRenames(calls: readonly TriedCall[]): readonly RenamedComponent[
 function sharedMembersOf(all: readonly RenamedComponent[]): (rename: RenamedComponent, member: string) => boolean {
   const idOf = ({ module }: RenamedComponent, member: string): string => `${module.join(".")} ${member}`;
   const members = all.flatMap((rename) => Array.from(rename.statements.keys(), (member) => idOf(rename, member)));
-  const calls = groupBy(members, (id) => id);
+  const calls = Map.groupBy(members, (id) => id);
   return (rename, member) => (calls.get(idOf(rename, member))?.length ?? 0) > 1;
 }
 

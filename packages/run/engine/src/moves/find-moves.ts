@@ -5,7 +5,7 @@ import {
   formatAbsResourceInstance,
 } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
-import { type Diagnostic, groupBy, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { isReplace } from "@landform/plan";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { plan } from "../operations/plan.js";
@@ -299,7 +299,7 @@ class Search {
     const evidence = new Evidence(plan, this.orphans);
     const isSure = (pair: Pair): boolean =>
       !this.#withheld.has(pair[0].name) && (this.#vouched.get(pair[0].name) === pair[1] || evidence.isEvident(pair));
-    const judged = groupBy(pairs, isSure);
+    const judged = Map.groupBy(pairs, isSure);
     const isOpen = this.#corrections < maxCorrections;
     const sure = (judged.get(true) ?? []).filter(([{ assumed }, orphan]) => isOpen || assumed === orphan);
     return { ties, pairs: new Map(sure), doubtful: judged.get(false) ?? [] };

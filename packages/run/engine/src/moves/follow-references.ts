@@ -1,7 +1,6 @@
 // Equal objects can be told apart by what refers to them. A probe puts the orphans of each tie at its vacancies in any
 // order. Where a dependent then gets the ID of orphan A, but has always had that of orphan B, B belongs where A was put.
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import { isUnknownAt, type Leaves, leavesOf, type Plan } from "@landform/plan";
 import { fitsInTie, type Orphan, type Tie, type Vacancy } from "./candidates.js";
 import { theOnly } from "./tie-breakers.js";
@@ -48,7 +47,7 @@ export function referredOrphans(ties: readonly Tie[], plain: Walked, probe: Walk
     });
   });
   const found = new Map<string, Orphan>();
-  for (const [place, agreeing] of groupBy(claims, (claim) => claim.place)) {
+  for (const [place, agreeing] of Map.groupBy(claims, (claim) => claim.place)) {
     const orphan = theOnly([...new Set(agreeing.map((claim) => claim.orphan))]);
     if (orphan !== undefined) found.set(place, orphan);
   }
@@ -95,7 +94,7 @@ function ownersByPath(
 ): ReadonlyMap<string, Orphan | undefined> {
   return new Map(
     Array.from(
-      groupBy(known.values(), ({ path }) => path),
+      Map.groupBy(known.values(), ({ path }) => path),
       ([path, leaves]) => {
         const found = leaves.flatMap(({ text }) => wordsOf(text)).flatMap((word) => owners.get(word) ?? []);
         return [path, theOnly([...new Set(found)])];

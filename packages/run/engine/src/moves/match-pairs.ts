@@ -1,4 +1,4 @@
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import type { Fit, Orphan, Tie, Vacancy } from "./candidates.js";
 import { breakTies, type Pair, theOnly } from "./tie-breakers.js";
 
@@ -10,7 +10,7 @@ export interface Matching {
 /** Pair each vacancy with the orphan that fits it better than any other, and that fits no other vacancy as well. */
 export function matchPairs(vacancies: readonly Vacancy[], proven: ReadonlyMap<string, Orphan>): Matching {
   const offers = vacancies.flatMap((vacancy) => vacancy.fits.map((fit) => ({ ...fit, vacancy })));
-  const levels = [...groupBy(offers, ({ cost }) => cost)].sort(([a], [b]) => a - b);
+  const levels = [...Map.groupBy(offers, ({ cost }) => cost)].sort(([a], [b]) => a - b);
   let decided: readonly Pair[] = [];
   for (;;) {
     const pairs = [...decided];
@@ -41,7 +41,7 @@ function connectedGroups(offers: readonly Offer[], taken: ReadonlySet<Node>): re
     addToGroup(neighbours, b, a);
   };
   const open = offers.filter(({ vacancy }) => !taken.has(vacancy));
-  for (const [orphans, sharing] of groupBy(open, (offer) => offer.orphans)) {
+  for (const [orphans, sharing] of Map.groupBy(open, (offer) => offer.orphans)) {
     const free = [...orphans.difference(taken)];
     if (free.length > 0)
       for (const member of [...free, ...sharing.map(({ vacancy }) => vacancy)]) link(orphans, member);

@@ -1,4 +1,4 @@
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import { isUnknownAt, type Leaves } from "@landform/plan";
 import type { Orphan } from "./candidates.js";
 
@@ -39,7 +39,7 @@ export class OrphanPool {
       const compared = [...known.values()].filter(({ path }) => !isUnknownAt(planned, path)).length;
       return compared + ids.length - 2 * ids.filter((id) => known.has(id)).length;
     };
-    return [...groupBy(candidates, distanceOf)]
+    return [...Map.groupBy(candidates, distanceOf)]
       .map(([distance, orphans]) => ({ distance, orphans: new Set(orphans) }))
       .sort((a, b) => a.distance - b.distance);
   }

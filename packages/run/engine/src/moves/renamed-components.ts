@@ -2,7 +2,6 @@
 // with another prefix.
 import { formatAbsResourceInstance, type Module, type MoveEndpoint } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import { groupBy } from "@landform/diagnostics";
 import { differingLeaves } from "@landform/plan";
 import type { Moves } from "../refactoring/move-objects.js";
 import { destinationOf, type MoveStatement } from "../refactoring/move-statement.js";
@@ -47,18 +46,18 @@ export function renamedComponents(leftovers: Leftovers): Renames {
   const ranked = editableModules(config)
     .flatMap((node) => {
       const candidates = candidatesIn(node, leftovers);
-      const moved = groupBy(candidates.length > 0 ? moves.moved : [], ({ to }) => blockIn(node.path, to));
+      const moved = Map.groupBy(candidates.length > 0 ? moves.moved : [], ({ to }) => blockIn(node.path, to));
       return candidates.map((rename) => ({ rename, score: scoreOf(rename, evident, moved) }));
     })
     .sort((a, b) => compareScores(b.score, a.score) || a.rename.to.length - b.rename.to.length);
   const [likely, tied]: [RenamedComponent[], RenamedComponent[]] = [[], []];
   const taken = new Set<Vacancy | Orphan>();
-  for (const level of groupBy(ranked, ({ score }) => score.join()).values()) {
+  for (const level of Map.groupBy(ranked, ({ score }) => score.join()).values()) {
     const open = level.map(({ rename }) => rename).filter(({ pairs }) => !pairs.flat().some((end) => taken.has(end)));
     // The call for a component also covers those inside it, which come later.
-    const distinct = groupBy(open, ({ pairs }) => pairs.map(([to, from]) => `${from.name} ${to.name}`).join("\n"));
+    const distinct = Map.groupBy(open, ({ pairs }) => pairs.map(([to, from]) => `${from.name} ${to.name}`).join("\n"));
     const rivals = [...distinct.values()].flatMap((same) => same.slice(0, 1));
-    const claims = groupBy(
+    const claims = Map.groupBy(
       rivals.flatMap(({ pairs }) => pairs.flat()),
       (end) => end,
     );
@@ -80,7 +79,7 @@ export function statementsOf(renames: readonly RenamedComponent[]): readonly Mov
 
 /** An inner component that fits better than the one around it has been chosen first, but may need no call of its own. */
 function withoutInner(renames: readonly RenamedComponent[]): readonly RenamedComponent[] {
-  const byKeys = groupBy(renames, ({ from, to }) => `${from} ${to}`);
+  const byKeys = Map.groupBy(renames, ({ from, to }) => `${from} ${to}`);
   const around = ({ from, to }: RenamedComponent): readonly RenamedComponent[] =>
     [...to.matchAll(/_/g)].flatMap(({ index }) => {
       const inner = to.slice(index);
@@ -101,8 +100,8 @@ function candidatesIn({ path, module }: ModuleNode, leftovers: Leftovers): reado
   const components = module.program?.components;
   if (components === undefined || components.size === 0) return [];
   const { moves, orphans, vacancies, evident } = leftovers;
-  const oldBlocks = groupBy(orphans, ({ address }) => blockIn(path, address));
-  const newBlocks = groupBy(vacancies, ({ address }) => blockIn(path, address));
+  const oldBlocks = Map.groupBy(orphans, ({ address }) => blockIn(path, address));
+  const newBlocks = Map.groupBy(vacancies, ({ address }) => blockIn(path, address));
   const origins = new Set(storedInstances(moves.state).map((each) => blockIn(path, moves.previousAddress(each))));
   const formerKeys = new FormerKeys(path, orphans, evident);
   const positions = new Map(Array.from(oldBlocks.keys(), (block, position) => [block, position]));

@@ -6,7 +6,6 @@ import {
   formatModuleInstance,
   formatResource,
 } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import { fitsInTie, type Orphan, type Tie, type Vacancy } from "./candidates.js";
 
 export type Pair = readonly [Vacancy, Orphan];
@@ -81,8 +80,8 @@ function isOneBlock(members: readonly (Orphan | Vacancy)[]): boolean {
 }
 
 function pairsBy({ ofOrphan, ofVacancy }: TieBreaker, tie: Tie): readonly Pair[] {
-  const orphans = groupBy(tie.orphans, ofOrphan);
-  return [...groupBy(tie.vacancies, ofVacancy)].flatMap(([label, vacancies]): readonly Pair[] => {
+  const orphans = Map.groupBy(tie.orphans, ofOrphan);
+  return [...Map.groupBy(tie.vacancies, ofVacancy)].flatMap(([label, vacancies]): readonly Pair[] => {
     const [vacancy, orphan] = [theOnly(vacancies), theOnly(orphans.get(label) ?? [])];
     return label !== undefined && vacancy && orphan && fitsInTie(tie, vacancy, orphan) ? [[vacancy, orphan]] : [];
   });

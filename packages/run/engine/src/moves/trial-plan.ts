@@ -1,6 +1,6 @@
 import { formatAbsProviderConfig, formatInstanceKey } from "@landform/addrs";
 import { attributeStep, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, groupBy } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { traversalsIn } from "@landform/hcl";
 import { type Change, differingLeaves, type Leaves, leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { LiveModules } from "../evaluate/live-modules.js";
@@ -64,7 +64,7 @@ export class TrialPlan implements MoveTrial {
     const known = [...memory.orphans].sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(([, entry]) => entry ?? []);
     this.#pools = new Map(
       Array.from(
-        groupBy(known, ({ pool }) => pool),
+        Map.groupBy(known, ({ pool }) => pool),
         ([pool, members]) => [pool, new OrphanPool(members.map(({ orphan }) => orphan))],
       ),
     );
@@ -188,7 +188,7 @@ export class TrialPlan implements MoveTrial {
   #guess(orphans: Tier["orphans"], { address }: ResourceInstance): Orphan | undefined {
     if (orphans.size <= 1) return [...orphans][0];
     const indexes =
-      this.#labels.get(orphans) ?? keptParts.map((label) => groupBy(orphans, (orphan) => label(orphan.address)));
+      this.#labels.get(orphans) ?? keptParts.map((label) => Map.groupBy(orphans, (orphan) => label(orphan.address)));
     this.#labels.set(orphans, indexes);
     return keptParts.map((label, at) => theOnly(indexes[at]?.get(label(address)) ?? [])).find(Boolean);
   }

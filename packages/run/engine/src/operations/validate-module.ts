@@ -1,7 +1,7 @@
 import { formatLocalProviderConfig } from "@landform/addrs";
 import { allResources, type Module, type ModuleNode, type ProviderConfig } from "@landform/config";
 import { dynamic, dynamicUnknown } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, groupBy } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Body, mergeBodies } from "@landform/hcl";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { BlockSchema } from "@landform/schema";
@@ -141,7 +141,7 @@ function schemaAsWritten(bodies: readonly Body[]): BlockSchema {
         : { type, bodies: [body] },
     ),
   );
-  const blockTypes = [...groupBy(nested, ({ type }) => type)].map(([type, blocks]) => {
+  const blockTypes = [...Map.groupBy(nested, ({ type }) => type)].map(([type, blocks]) => {
     const block = schemaAsWritten(blocks.flatMap((each) => each.bodies));
     return [type, { nesting: "list", block, minItems: 0, maxItems: 0 }] as const;
   });

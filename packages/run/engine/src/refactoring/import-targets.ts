@@ -7,7 +7,7 @@ import {
 } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
 import { moduleAt } from "@landform/config";
-import { type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
+import { type Diagnostic, memoize } from "@landform/diagnostics";
 import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import { modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
@@ -21,7 +21,7 @@ export interface DeclaredImport extends ImportConfig {
 export const importsByTarget = memoize(groupByTarget);
 
 function groupByTarget(config: ModuleNode): ReadonlyMap<string, readonly DeclaredImport[]> {
-  return groupBy(importsIn(config), (block) => formatConfigResource(block.target));
+  return Map.groupBy(importsIn(config), (block) => formatConfigResource(block.target));
 }
 
 /** Those of called modules come first: of two blocks for one instance the later counts, and a caller has precedence. */

@@ -7,7 +7,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode, ProvisionerConfig } from "@landform/config";
 import { moduleAt } from "@landform/config";
-import { type Diagnostic, groupBy, memoize, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Block } from "@landform/hcl";
 import { isForgettingReplace, type ResourceInstanceChange } from "@landform/plan";
@@ -57,7 +57,7 @@ export function removalOf(
 ): RemovedBlock | undefined {
   const covering = blocksCovering(blocks, address);
   if (hasFeature(dialect, "removedBlocksByPosition")) return covering.at(-1);
-  const effective = [...groupBy(covering, addressOf).values()].map((duplicates) =>
+  const effective = [...Map.groupBy(covering, addressOf).values()].map((duplicates) =>
     duplicates.reduce(preferredDuplicate),
   );
   return effective.find(({ destroy }) => !destroy) ?? effective[0];
@@ -94,7 +94,7 @@ function blocksCovering(blocks: readonly RemovedBlock[], address: ConfigResource
 }
 
 const entriesByAddress = memoize((blocks: readonly RemovedBlock[]) =>
-  groupBy(blocks.entries(), ([, block]) => addressOf(block)),
+  Map.groupBy(blocks.entries(), ([, block]) => addressOf(block)),
 );
 
 function addressOf({ from }: RemovedBlock): string {

@@ -14,7 +14,6 @@ import {
   withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { formatIgnoredPath, type IgnoredPath, ruleMatches } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import { ignoreChanges, keepPrior, updateAt } from "./ignore-changes.js";
@@ -50,7 +49,7 @@ function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value, o
   let result = config;
   // The paths into one collection are taken together, because they decide which elements of a set belong together.
   const splats = trimmed.filter((path) => splatAt(path) >= 0);
-  for (const group of groupBy(splats, (path) => formatIgnoredPath(path.slice(0, splatAt(path)))).values()) {
+  for (const group of Map.groupBy(splats, (path) => formatIgnoredPath(path.slice(0, splatAt(path)))).values()) {
     const [first = []] = group;
     const place = resolve(first.slice(0, splatAt(first)), result);
     const before = valueAt(prior, place);

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance, moduleOf } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import { abridge, type Diagnostic, groupBy } from "@landform/diagnostics";
+import { abridge, type Diagnostic } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { nearestModule } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
@@ -11,7 +11,7 @@ export function destroyedInUnreadModules(
   config: ModuleNode,
   changes: readonly ResourceInstanceChange[],
 ): readonly Diagnostic[] {
-  const byModule = groupBy(changes.filter(destroysObject), ({ address }) =>
+  const byModule = Map.groupBy(changes.filter(destroysObject), ({ address }) =>
     nearestModule(config, moduleOf(address.module)),
   );
   return [...byModule].flatMap(([{ module, call }, destroyed]) => {

@@ -1,4 +1,4 @@
-import { escapeLine, groupBy } from "@landform/diagnostics";
+import { escapeLine } from "@landform/diagnostics";
 import type { CauseStep } from "../review/cause-step.js";
 import { findingsOf } from "../review/findings.js";
 import { isDestructive, itemKinds } from "../review/item-kinds.js";
@@ -28,7 +28,7 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
       (details === undefined ? [] : groupChanges(details)).map((first) => ({ plan, first })),
     )
     .sort((a, b) => compareGroups(a.first, b.first));
-  const bySources = groupBy(firsts, (each) => sourcesKey(each.first) || each);
+  const bySources = Map.groupBy(firsts, (each) => sourcesKey(each.first) || each);
   const changes = [...bySources.values()].flat().flatMap(({ plan, first }) => {
     const componentsOf = ({ block }: ReviewItem): readonly string[] =>
       plans[plan]?.details?.componentsOf?.(block).map(escapeLine) ?? [];
@@ -69,7 +69,7 @@ export function buildPageData(plans: readonly ReviewedPlan[]): PageData {
 
 /** Bring the changes of each component together, at the place of its first and so most destructive one. */
 function byComponent(changes: readonly PageChange[], depth = 0): readonly PageChange[] {
-  const groups = groupBy(changes, ({ plan, components }) => components?.[depth] && `${plan} ${components[depth]}`);
+  const groups = Map.groupBy(changes, ({ plan, components }) => components?.[depth] && `${plan} ${components[depth]}`);
   // A component's own changes come before those of the components inside it.
   const keys = new Set([...(depth > 0 ? [undefined] : []), ...groups.keys()]);
   return [...keys].flatMap((key) => {

@@ -1,4 +1,4 @@
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount } from "@landform/diagnostics";
 import { isDestructive } from "../review/item-kinds.js";
 import type { ReviewItem } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
@@ -69,7 +69,7 @@ function partsThatFit(parts: readonly SummaryPart[], room: number): readonly Sum
 function diffsThatFit(folds: readonly Fold[], room: number): ReadonlyMap<Diff, string> {
   const candidates = folds
     .flatMap((fold) =>
-      [...groupBy(fold.diffs, ({ item }) => `${item.kind} ${item.block}`).values()].flatMap((alike) =>
+      [...Map.groupBy(fold.diffs, ({ item }) => `${item.kind} ${item.block}`).values()].flatMap((alike) =>
         alike.map((diff, turn) => ({ fold, diff, turn })),
       ),
     )
@@ -108,7 +108,7 @@ function lineCount(parts: readonly SummaryPart[]): number {
 
 function leftOutNote(entries: number, missing: readonly Diff[], advice: string): readonly string[] {
   const kinds = Array.from(
-    groupBy(missing, ({ item }) => item.kind),
+    Map.groupBy(missing, ({ item }) => item.kind),
     ([kind, items]) => `${kind}: ${formatCount(items.length)}`,
   );
   const parts = [

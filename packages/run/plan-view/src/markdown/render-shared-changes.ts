@@ -1,4 +1,4 @@
-import { addToGroup, escapeLine, formatCount, groupBy } from "@landform/diagnostics";
+import { addToGroup, escapeLine, formatCount } from "@landform/diagnostics";
 import { sharedFindingKey } from "../review/finding.js";
 import { isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails, ReviewedPlan } from "../review/review.js";
@@ -75,7 +75,7 @@ const mostBlocks = 50;
 /** Blocks that go for the same reason, such as those of a deleted module, share a line. */
 function destructionParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
   const all = share(plans, ({ details }) => (details ? destructionsOf(details) : []));
-  const alike = groupBy(all, ({ names, things: [{ kind, reasons }] }) => JSON.stringify([names, kind, reasons]));
+  const alike = Map.groupBy(all, ({ names, things: [{ kind, reasons }] }) => JSON.stringify([names, kind, reasons]));
   const lines = [...alike.values()].flatMap((members) =>
     members.flatMap(({ names, things: [{ kind, reasons }] }, at) => {
       if (at % mostBlocks !== 0) return [];
@@ -142,7 +142,7 @@ function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
     .toSorted((a, b) => b.things[0].urgency - a.things[0].urgency || b.names.length - a.names.length)
     .slice(0, mostUpdates);
   const lines = Array.from(
-    groupBy(shown, ({ things: [{ sources }] }) => sources),
+    Map.groupBy(shown, ({ things: [{ sources }] }) => sources),
     ([sources, members]) => {
       const updates = members.map(
         ({ names, things: [{ name, leaves }] }) => `- ${name} in ${nameList(names)}${leafSpans(leaves)}`,
@@ -188,7 +188,7 @@ function foldsOf(
   noun: string,
 ): readonly Fold[] {
   const all = share(plans, ({ details }) => (details ? itemsOf(details) : []), changeKey);
-  return Array.from(groupBy(all, ({ names }) => JSON.stringify(names)).values(), (members): Fold => {
+  return Array.from(Map.groupBy(all, ({ names }) => JSON.stringify(names)).values(), (members): Fold => {
     const owners = nameList(members[0]?.names ?? [], (name) => codeTag(escapeLine(name)));
     const changes = members.filter(({ things: [{ kind }] }) => kind !== "read").length;
     const count = changes > 0 ? counted(changes, noun) : counted(members.length, "read");

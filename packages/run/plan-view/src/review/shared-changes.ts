@@ -1,4 +1,4 @@
-import { groupBy, isRecord, memoize, type TextStyle } from "@landform/diagnostics";
+import { isRecord, memoize, type TextStyle } from "@landform/diagnostics";
 import type { ReviewedPlan } from "./review.js";
 import { type ReviewItem, reviewItems } from "./review-items.js";
 
@@ -28,16 +28,16 @@ export function sharedChanges(plans: readonly ReviewedPlan[]): readonly SharedCh
       .filter(({ kind, remarks }) => (kind === "create" || kind === "update") && remarks.length === 0)
       .map((item) => ({ name, item })),
   );
-  const shared = [...groupBy(all, ({ item }) => `${item.kind} ${item.address}`).values()]
+  const shared = [...Map.groupBy(all, ({ item }) => `${item.kind} ${item.address}`).values()]
     .filter((members) => members.length > 1)
-    .flatMap((members) => [...groupBy(members, ({ item }) => changeKey(item)).values()])
+    .flatMap((members) => [...Map.groupBy(members, ({ item }) => changeKey(item)).values()])
     .filter((members) => members.length > 1);
   const taken = new Set(shared.flat().map(({ item }) => item));
   const hasMore = ({ details }: ReviewedPlan): boolean =>
     details !== undefined && reviewItems(details).some((item) => item.kind !== "drift" && !taken.has(item));
   const complete = plans.filter((plan) => !hasMore(plan)).map(({ name }) => name);
   const rootsOf = (members: readonly { readonly name: string }[] = []) => members.map(({ name }) => name);
-  return [...groupBy(shared, (members) => JSON.stringify(rootsOf(members))).values()].map((changes) => {
+  return [...Map.groupBy(shared, (members) => JSON.stringify(rootsOf(members))).values()].map((changes) => {
     const items = changes.flatMap(([first]): readonly ReviewItem[] => (first ? [first.item] : []));
     return {
       roots: rootsOf(changes[0]),

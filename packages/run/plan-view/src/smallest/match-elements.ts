@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import type { DiffNode } from "../diff/diff-node.js";
 import { pairElements } from "../diff/pair-elements.js";
 import { nameOf, traitsOf } from "./sides.js";
@@ -24,8 +23,8 @@ export function matchElements(
     news.delete(to);
   };
   const matchBy = (keyOf: (side: DiffNode) => string | undefined, most: number): void => {
-    const candidates = groupBy([...olds], ([, side]) => keyOf(side));
-    for (const [key, alike] of groupBy([...news], ([, side]) => keyOf(side))) {
+    const candidates = Map.groupBy([...olds], ([, side]) => keyOf(side));
+    for (const [key, alike] of Map.groupBy([...news], ([, side]) => keyOf(side))) {
       const others = candidates.get(key) ?? [];
       if (key === undefined || Math.max(alike.length, others.length) > most) continue;
       for (const [at, [to]] of alike.entries()) match(others[at]?.[0] ?? -1, to);

@@ -1,4 +1,4 @@
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import { jsonEqual } from "@landform/json-output";
 import { type DiffNode, formattingNote, hiddenValue, type TextDiff } from "../diff/diff-node.js";
 import { indexElements } from "../diff/index-elements.js";
@@ -97,7 +97,7 @@ function elementLeaves(elements: readonly DiffNode[], isSet: boolean, place: Lea
   const whole = [...removals, ...added.map((each) => wholeLeaf(each, place))];
   const isReordered = elements.some(({ movedFrom }) => movedFrom !== undefined);
   const remaining = elements.filter(({ action }) => action !== "delete");
-  const byName = groupBy(remaining, nameOf);
+  const byName = Map.groupBy(remaining, nameOf);
   const stepTo = (element: DiffNode, index: number): string => {
     const name = nameOf(element);
     if (elements.length === 1) return "";
@@ -128,7 +128,7 @@ function distinction(element: DiffNode, all: readonly DiffNode[]): string {
 
 /** For each key that some of `elements` have, an index of its values. */
 const valuesByKey = memoize((elements: readonly DiffNode[]) => {
-  const parts = groupBy(
+  const parts = Map.groupBy(
     elements.flatMap((element) => [...partsOf(element)]),
     ([key]) => key,
   );

@@ -1,4 +1,4 @@
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount } from "@landform/diagnostics";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import { signOf } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
@@ -25,7 +25,7 @@ export function consequencesTitle({ consequences }: ChangeGroup): string {
 export function leadingTo(heading: ItemKind, groups: readonly ChangeGroup[]): string {
   const below = groups.flatMap(({ consequences }) => consequences).filter(({ kind }) => isDestructive(kind));
   const titles = Array.from(
-    groupBy(below, ({ kind }) => kind),
+    Map.groupBy(below, ({ kind }) => kind),
     ([kind, alike]) => `${itemKinds[kind].title} (${formatCount(countItems(alike))})`,
   );
   return isDestructive(heading) || titles.length === 0 ? "" : `, leading to ${titles.join(" and ")}`;
@@ -37,7 +37,7 @@ export function consequenceLines(
   code: (text: string) => string,
 ): readonly ConsequenceLine[] {
   const isShort = consequences.length <= mostLines;
-  const lines = groupBy(consequences, (group) =>
+  const lines = Map.groupBy(consequences, (group) =>
     isShort ? group : `${signOf(group.kind, group.items[0])} ${isDestructive(group.kind) && moduleOf(group)}`,
   );
   return [...lines.values()].flatMap((groups) => groups.slice(0, 1).map((first) => lineOf(first, groups, code)));

@@ -1,4 +1,4 @@
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import type { DiffNode } from "../diff/diff-node.js";
 import { attributeName } from "../render/layout.js";
 import type { CauseStep } from "../review/cause-step.js";
@@ -66,7 +66,7 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
     (item) => (isExplained ? reasonOf(item, drifted) : []),
   );
   const groupOf = new Map(firsts.flatMap((group) => group.items.map((item) => [item, group] as const)));
-  const following = groupBy(items, (item) => {
+  const following = Map.groupBy(items, (item) => {
     const start = starts.get(item);
     return start && groupOf.get(start);
   });
@@ -125,7 +125,7 @@ function leavesOf(
 /** `groups` with each moved up to the first one that has the same sources. */
 export function besideEqualSources(groups: readonly ChangeGroup[]): ChangeGroup[] {
   return [
-    ...groupBy(withConfirmedSources(groups), (group) =>
+    ...Map.groupBy(withConfirmedSources(groups), (group) =>
       group.sources.length === 0 ? group : sourcesKey(group),
     ).values(),
   ].flat();
@@ -181,7 +181,9 @@ function groupAlike(
     item,
     shared: { kind: item.kind, block: item.block, attributes: isUpdate(item) ? changedAttributes(item, details) : [] },
   }));
-  const alike = groupBy(described, ({ item, shared }) => JSON.stringify([shared, qualifierOf(item), reasonOf(item)]));
+  const alike = Map.groupBy(described, ({ item, shared }) =>
+    JSON.stringify([shared, qualifierOf(item), reasonOf(item)]),
+  );
   return [...alike.values()].flatMap(splitByValues).flatMap((members) =>
     members.slice(0, 1).map(({ shared }) => ({
       ...shared,
@@ -205,7 +207,7 @@ function splitByValues<Member extends { readonly item: ReviewItem }>(
 ): readonly (readonly Member[])[] {
   if (members.length === 1 || members[0]?.item.kind !== "update") return [members];
   for (const describe of [phraseOf, ({ name }: ChangedLeaf) => name]) {
-    const variants = groupBy(members, ({ item }) => writtenLeaves(item).map(describe).join());
+    const variants = Map.groupBy(members, ({ item }) => writtenLeaves(item).map(describe).join());
     if (variants.size <= mostVariants) return [...variants.values()];
   }
   return [members];
@@ -245,7 +247,7 @@ function briefly({ text, steps = [] }: CauseStep): CauseStep {
 function sharedCauses({ items }: ChangeGroup): readonly CauseStep[] {
   const all = items.map(mainCauses);
   const [first = []] = all;
-  const byText = groupBy(all.flat(), ({ text }) => text);
+  const byText = Map.groupBy(all.flat(), ({ text }) => text);
   return first.map((cause) => {
     const alike = byText.get(cause.text) ?? [];
     const inData = alike.flatMap(dataSources);

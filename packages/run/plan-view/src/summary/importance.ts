@@ -1,5 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
-
 /** The order in which changes are kept where not all fit. */
 export const importance = {
   /** A new wildcard such as `*` or `iam:*`. */
@@ -30,7 +28,7 @@ export function mostImportantFirst<Leaf extends RankedLeaf>(leaves: readonly Lea
   const sorted = leaves.toSorted((a, b) => a.rank - b.rank);
   const withValues = sorted.filter(({ rank }) => rank <= importance.hidden);
   const firstOfEach = (keyOf: (leaf: Leaf) => string): readonly Leaf[] =>
-    [...groupBy(withValues, keyOf).values()].flatMap((alike) => alike.slice(0, 1));
+    [...Map.groupBy(withValues, keyOf).values()].flatMap((alike) => alike.slice(0, 1));
   const ordered = new Set([
     ...sorted.filter(({ rank }) => rank === importance.everything),
     ...firstOfEach(({ path }) => attributeOf(path)),

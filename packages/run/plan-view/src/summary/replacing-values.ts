@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import type { ReviewedPlan } from "../review/review.js";
 import { type ReviewItem, reviewItems } from "../review/review-items.js";
 import { leavesOfItem, phraseOf } from "./changed-leaves.js";
@@ -20,7 +19,7 @@ export function replacingValues(plans: readonly ReviewedPlan[]): readonly Replac
       .flatMap((item) => changesOf(item).map((change) => ({ change, plan, address: item.address }))),
   );
   return Array.from(
-    groupBy(all, ({ change }) => change),
+    Map.groupBy(all, ({ change }) => change),
     ([change, objects]) => ({ change, objects }),
   );
 }

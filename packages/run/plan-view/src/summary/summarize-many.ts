@@ -1,4 +1,4 @@
-import { escapeLine, formatCount, groupBy } from "@landform/diagnostics";
+import { escapeLine, formatCount } from "@landform/diagnostics";
 import { sharedFindingKey } from "../review/finding.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
@@ -117,9 +117,9 @@ function rootsOf(members: readonly Owned<unknown>[]): readonly string[] {
 
 /** Separate the entries that several roots have from those of one root. */
 function divide<T>(all: readonly Owned<T>[], keyOf: (entry: T) => string) {
-  const shared = [...groupBy(all, ({ entry }) => keyOf(entry)).values()].filter((each) => rootsOf(each).length > 1);
+  const shared = [...Map.groupBy(all, ({ entry }) => keyOf(entry)).values()].filter((each) => rootsOf(each).length > 1);
   const taken = new Set(shared.flat());
-  const own = groupBy(
+  const own = Map.groupBy(
     all.filter((each) => !taken.has(each)),
     ({ root }) => root,
   );
@@ -139,7 +139,7 @@ function widespreadUpdates(all: readonly Owned<ChangeGroup>[]): readonly (readon
     ({ entry }) => entry.kind === "update" && entry.consequences.length + entry.outside.length === 0,
   );
   if (new Set(updates.map(({ entry }) => groupKey(entry))).size <= fewestMerged) return [];
-  const alike = groupBy(updates, ({ entry }) => entry.attributes.join() + qualifierOf(entry.items[0]));
+  const alike = Map.groupBy(updates, ({ entry }) => entry.attributes.join() + qualifierOf(entry.items[0]));
   return [...alike.values()].filter((members) => rootsOf(members).length >= fewestMerged);
 }
 
@@ -154,7 +154,7 @@ function destructionsOf(all: readonly Owned<ChangeGroup>[], code: (address: stri
         })),
       ),
   );
-  return [...groupBy(named, ({ entry }) => `${entry.kind} ${entry.name}`).values()].flatMap((members) =>
+  return [...Map.groupBy(named, ({ entry }) => `${entry.kind} ${entry.name}`).values()].flatMap((members) =>
     members.slice(0, 1).map(({ entry }) => ({ ...entry, roots: rootsOf(members) })),
   );
 }

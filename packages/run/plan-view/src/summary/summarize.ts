@@ -1,4 +1,4 @@
-import { formatCount, groupBy } from "@landform/diagnostics";
+import { formatCount } from "@landform/diagnostics";
 import type { Finding } from "../review/finding.js";
 import { findingsOf } from "../review/findings.js";
 import { type ItemKind, isDestructive } from "../review/item-kinds.js";
@@ -45,7 +45,7 @@ export function summarize(plan: ReviewedPlan): Summary {
 }
 
 export function findingGroups(plan: ReviewedPlan): Summary["findings"] {
-  const alike = groupBy(findingsOf(plan), (finding) => JSON.stringify({ ...finding, address: "" }));
+  const alike = Map.groupBy(findingsOf(plan), (finding) => JSON.stringify({ ...finding, address: "" }));
   return [...alike.values()].flatMap((group) =>
     group.slice(0, 1).map((first) => ({ ...first, addresses: group.flatMap(({ address }) => address || []) })),
   );
@@ -67,7 +67,7 @@ function isListedOutput(item: ReviewItem, { mode }: PlanDetails): boolean {
 
 export function sectionsOf(groups: readonly ChangeGroup[]): readonly SummarySection[] {
   return Array.from(
-    groupBy(groups, ({ kind }) => kind),
+    Map.groupBy(groups, ({ kind }) => kind),
     ([kind, alike]) => sectionOf(kind, alike),
   );
 }
@@ -129,7 +129,7 @@ export function joined(alike: readonly ChangeGroup[]): readonly ChangeGroup[] {
 function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
   const merged = (all: readonly ChangeGroup[], keyOf: (group: ChangeGroup) => unknown): readonly ChangeGroup[] =>
     [
-      ...groupBy(all, (group) =>
+      ...Map.groupBy(all, (group) =>
         JSON.stringify([group.attributes, group.causes, qualifierOf(group.items[0]), keyOf(group)]),
       ).values(),
     ].flatMap((alike) => (alike.length < 4 ? alike : joined(alike)));
@@ -143,7 +143,7 @@ const mostBlocks = 50;
 /** Blocks with the same causes, such as those of a deleted module, state them once. */
 function mergedDestructions(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
   return [
-    ...groupBy(groups, ({ kind, items, leaves, causes }) =>
+    ...Map.groupBy(groups, ({ kind, items, leaves, causes }) =>
       JSON.stringify([signOf(kind, items[0]), leaves, causes]),
     ).values(),
   ].flatMap((alike) =>
@@ -187,7 +187,7 @@ export function instanceNames(
   code: (address: string) => string,
   detailOf: (named: ChangeGroup["items"]) => string = () => "",
 ): readonly string[] {
-  return [...groupBy(items, (item) => item.block + qualifierOf(item)).values()].flatMap((instances) => {
+  return [...Map.groupBy(items, (item) => item.block + qualifierOf(item)).values()].flatMap((instances) => {
     const [block, condition] = [instances[0]?.block ?? "", qualifierOf(instances[0])];
     const { shown, more } = firstFew(instances.map(({ address }) => address));
     const lines = instances.slice(0, shown.length).map((item) => code(item.address) + condition + detailOf([item]));

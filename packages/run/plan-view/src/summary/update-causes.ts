@@ -1,5 +1,5 @@
 // What the views say about an update, and about any change that undoes an outside change.
-import { formatCount, groupBy, indexByPath, memoize } from "@landform/diagnostics";
+import { formatCount, indexByPath, memoize } from "@landform/diagnostics";
 import { allSteps, type CauseStep } from "../review/cause-step.js";
 import { type ReviewItem, withoutKeys } from "../review/review-items.js";
 import { partsOf } from "../smallest/sides.js";
@@ -41,9 +41,9 @@ export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: Caus
   const perItem = items.flatMap((item) => {
     const causes = item.causes();
     const leaves = causes.every(isWanted) ? writtenLeaves(item) : leavesOf(causes.filter(isWanted), item);
-    return [...groupBy(leaves, ({ name }) => name).values()];
+    return [...Map.groupBy(leaves, ({ name }) => name).values()];
   });
-  const merged = [...groupBy(perItem, ([leaf]) => leaf?.name).values()].flatMap((owners) => {
+  const merged = [...Map.groupBy(perItem, ([leaf]) => leaf?.name).values()].flatMap((owners) => {
     const [first = []] = owners;
     const isUniform = new Set(owners.map((leaves) => leaves.map(phraseOf).join())).size === 1;
     const share =
@@ -76,7 +76,7 @@ function forcingLeaves(item: ReviewItem): readonly ChangedLeaf[] {
 
 /** The leaves of an item with their positions, in one group for each path. */
 const leafGroupsAt = memoize((item: ReviewItem) => {
-  const groups = groupBy(leavesOfItem(item).entries(), ([, { path }]) => pathKey(path));
+  const groups = Map.groupBy(leavesOfItem(item).entries(), ([, { path }]) => pathKey(path));
   return indexByPath([...groups], ([key]) => key);
 });
 
@@ -125,7 +125,7 @@ export function firstPlaces(places: readonly CauseStep[]): readonly CauseStep[] 
 function foldedByFile(places: readonly CauseStep[]): readonly CauseStep[] {
   const variableOf = (place: CauseStep): string | undefined =>
     place.isSetting && statesDoubt(place) ? /^sets (\S+)/.exec(place.text)?.[1] : undefined;
-  const byFile = groupBy(places, (place) => (variableOf(place) && place.location?.replace(/:\d+$/, "")) ?? place);
+  const byFile = Map.groupBy(places, (place) => (variableOf(place) && place.location?.replace(/:\d+$/, "")) ?? place);
   return [...byFile].flatMap(([location, alike]) => {
     const names = [...new Set(alike.map(variableOf))];
     if (typeof location !== "string" || names.length === 1) return alike;

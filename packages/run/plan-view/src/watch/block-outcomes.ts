@@ -1,4 +1,4 @@
-import { addToGroup, formatCount, groupBy } from "@landform/diagnostics";
+import { addToGroup, formatCount } from "@landform/diagnostics";
 import { attributeName } from "../render/layout.js";
 import type { ItemKind } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
@@ -49,7 +49,7 @@ export function blockOutcomes(details: PlanDetails): BlockOutcomes {
   const order = Object.keys(verbs);
   return (blocks) => {
     const items = blocks.flatMap((block) => byBlock.get(block) ?? []);
-    const byKind = [...groupBy(items, ({ kind }) => kind)].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b));
+    const byKind = [...Map.groupBy(items, ({ kind }) => kind)].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b));
     const phrases = byKind.map(([kind, alike]) => {
       if (kind === "output") return "Will change";
       const causes = [...new Set(alike.flatMap((item) => causesOf(item, details)))];

@@ -1,4 +1,4 @@
-import { formatCount, groupBy, type TextStyle } from "@landform/diagnostics";
+import { formatCount, type TextStyle } from "@landform/diagnostics";
 import { type ItemKind, itemKinds } from "../review/item-kinds.js";
 import type { PlanDetails } from "../review/review.js";
 import { reviewItems, signOf } from "../review/review-items.js";
@@ -49,7 +49,9 @@ export function renderPlanComparison(before: PlanLines, now: PlanLines, style: T
     ),
   ];
   if (differences.length === 0) return "\nSame as the previous plan.\n";
-  const groups = [...groupBy(differences, ({ kind, remark, lines }) => JSON.stringify([kind, remark, lines])).values()];
+  const groups = [
+    ...Map.groupBy(differences, ({ kind, remark, lines }) => JSON.stringify([kind, remark, lines])).values(),
+  ];
   const rest = groups.slice(mostGroups).flat().length;
   const lines = [
     style.bold("Since the previous plan"),
@@ -68,7 +70,7 @@ function differenceOf(before: ItemLines | undefined, now: ItemLines): Difference
     ...without(before.lines, now.lines).map((line) => ({ ...line, text: `was: ${line.text}` })),
     ...without(now.lines, before.lines).map((line) => ({ ...line, text: `now: ${line.text}` })),
   ];
-  const lines = withHeadings([...groupBy(differing, ({ path }) => path).values()].flat());
+  const lines = withHeadings([...Map.groupBy(differing, ({ path }) => path).values()].flat());
   return lines.length === 0 ? undefined : { ...now, remark: "", lines };
 }
 
@@ -89,7 +91,7 @@ function decisiveLines({ kind, lines }: ItemLines): readonly ChangedLine[] {
 /** Each line of `others` cancels one equal line. */
 function without(lines: readonly ChangedLine[], others: readonly ChangedLine[]): readonly ChangedLine[] {
   const keyOf = ({ heading = "", text }: ChangedLine): string => `${heading}\n${text}`;
-  const equal = groupBy(others, keyOf);
+  const equal = Map.groupBy(others, keyOf);
   return lines.filter((line) => equal.get(keyOf(line))?.pop() === undefined);
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { base64Runs, decodingsOf, minEmbeddedLength, minEncodedLength, spellingsOf } from "./spellings.js";
 import { unescapedForms } from "./unescape.js";
 
@@ -50,7 +49,7 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
 
 /** Spellings are indexed by their first characters, so the search does not slow down with the number of secrets. */
 function spellingFinder(spellings: ReadonlySet<string>): (text: string) => readonly Span[] {
-  const groups = groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength));
+  const groups = Map.groupBy([...spellings], (spelling) => spelling.slice(0, minWordLength));
   // The longer a needle is, the more of a text the search skips.
   const needles = Array.from(groups.values(), commonStart).filter(({ length }) => length >= minWordLength);
   const lengthsByPrefix = new Map(

@@ -22,7 +22,6 @@ import {
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { attributeAtPath, type BlockSchema, sensitivePaths } from "@landform/schema";
 import type { StoredObject } from "@landform/state";
 import { outermost } from "./conceal-plan.js";
@@ -77,7 +76,7 @@ function withCopiesOf(secrets: readonly Secret[], value: Value, object: Provider
   if (secrets.length === 0 || value.kind !== "known") return value;
   const copies = [...repeatedArguments(value, secrets, object)];
   const openTexts = unmarkedTexts(object.config ?? value, object);
-  const searches = [...groupBy(secrets, ({ marks }) => [...marks].join()).values()].map((group) =>
+  const searches = [...Map.groupBy(secrets, ({ marks }) => [...marks].join()).values()].map((group) =>
     searchFor(group, openTexts),
   );
   walkValue(value, (path, part) => {

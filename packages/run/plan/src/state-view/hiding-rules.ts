@@ -1,7 +1,7 @@
 // What a view of stored versions hides. The rules and their reasons are in `docs/contributing/design/secrets.md`.
 
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
-import { groupBy, isRecord, memoize } from "@landform/diagnostics";
+import { isRecord, memoize } from "@landform/diagnostics";
 import { isPlainWord, secretFinder } from "../secrets/find-secrets.js";
 import { createSecretMasker } from "../secrets/secret-masker.js";
 import { type StateContents, type StateEntry, type StateObject, storedValue } from "./read-state.js";
@@ -142,7 +142,7 @@ export class HidingRules {
 /** The objects of a version, by the addresses that dependencies use. */
 const blocksOf: (version: StateContents) => ReadonlyMap<string, readonly StateObject[]> = memoize(
   ({ entries }: StateContents) =>
-    groupBy(
+    Map.groupBy(
       [...entries.values()].filter((entry) => entry.kind !== "output"),
       blockOf,
     ),

@@ -1,4 +1,3 @@
-import { oncePerKey } from "@landform/diagnostics";
 import { contentsOf, noContents, type StateContents } from "@landform/plan/state-view";
 import { type HistoryResult, historyProblem, type StateFile } from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
@@ -41,7 +40,9 @@ export class VersionReader {
 
   async serialOf({ id, serial }: Version): Promise<HistoryResult<number | undefined>> {
     if (serial !== undefined) return { kind: "done", value: serial };
-    return oncePerKey(this.#serials, id, () => this.history.serialOf(id).finally(() => this.progress.versions++));
+    return this.#serials.getOrInsertComputed(id, () =>
+      this.history.serialOf(id).finally(() => this.progress.versions++),
+    );
   }
 
   async decode({ id, time, serial }: Version, bytes: Uint8Array): Promise<ReadVersion> {

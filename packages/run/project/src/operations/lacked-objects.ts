@@ -1,5 +1,4 @@
 import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import { identityOf, type ResourceState, type State, type StoredObject } from "@landform/state";
 
 interface PlacedObject {
@@ -14,7 +13,7 @@ interface PlacedObject {
  */
 export function lackedObjects(state: State, earlier: State): readonly string[] {
   const [now, before] = [objectsOf(state), objectsOf(earlier)];
-  const departed = groupBy(missingFrom(now, before), contentOf);
+  const departed = Map.groupBy(missingFrom(now, before), contentOf);
   const lacked = missingFrom(before, now).filter((each) => departed.get(contentOf(each))?.pop() === undefined);
   return [...new Set(lacked.map(({ address }) => address))];
 }

@@ -1,6 +1,6 @@
 import { configResourceOf, formatAbsResourceInstance, type ModuleInstance } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import { abridge, type Diagnostic, groupBy } from "@landform/diagnostics";
+import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { removalOf, removedBlocks } from "@landform/engine";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import type { Project } from "../project.js";
@@ -12,16 +12,20 @@ import type { Project } from "../project.js";
 export function incompleteProgramErrors({ root, dialect }: Project, plan: Plan): readonly Diagnostic[] {
   if (plan.mode !== "normal") return [];
   const undeclared = plan.changes.filter(isUndeclaredDeletion);
-  return [...groupBy(undeclared, ({ address }) => innermostModule(root, address.module))].flatMap(([node, changes]) => {
-    const omission = node.module.program?.omissions[0];
-    if (omission === undefined) return [];
-    const removed = removedBlocks(root, dialect);
-    const lost = changes.filter(({ address }) => removalOf(removed, configResourceOf(address), dialect) === undefined);
-    if (lost.length === 0) return [];
-    const names = lost.map(({ address }) => formatAbsResourceInstance(address));
-    const detail = `Part of this program has not run, and the rest does not declare ${abridge(names, 5).join(", ")}, which the plan would destroy. Fix what the warning about this line reports. To destroy an object all the same, add removed({ from: "ADDRESS", destroy: true }).`;
-    return { ...omission, severity: "error", summary: "Incomplete program would destroy its objects", detail };
-  });
+  return [...Map.groupBy(undeclared, ({ address }) => innermostModule(root, address.module))].flatMap(
+    ([node, changes]) => {
+      const omission = node.module.program?.omissions[0];
+      if (omission === undefined) return [];
+      const removed = removedBlocks(root, dialect);
+      const lost = changes.filter(
+        ({ address }) => removalOf(removed, configResourceOf(address), dialect) === undefined,
+      );
+      if (lost.length === 0) return [];
+      const names = lost.map(({ address }) => formatAbsResourceInstance(address));
+      const detail = `Part of this program has not run, and the rest does not declare ${abridge(names, 5).join(", ")}, which the plan would destroy. Fix what the warning about this line reports. To destroy an object all the same, add removed({ from: "ADDRESS", destroy: true }).`;
+      return { ...omission, severity: "error", summary: "Incomplete program would destroy its objects", detail };
+    },
+  );
 }
 
 function isUndeclaredDeletion({ address, change, reason }: ResourceInstanceChange): boolean {

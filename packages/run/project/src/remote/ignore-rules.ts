@@ -1,5 +1,4 @@
 import { sep } from "node:path";
-import { escapeRegExp } from "@landform/diagnostics";
 
 export interface IgnoreRule {
   readonly pattern: RegExp;
@@ -54,7 +53,7 @@ function parseRule(line: string): IgnoreRule {
     if (token.startsWith("**")) return offset + token.length === glob.length ? ".*" : "(?:.*/)?";
     if (token === "*") return "[^/]*";
     if (token === "?") return "[^/]";
-    return token.length > 2 ? token : escapeRegExp(token.slice(-1));
+    return token.length > 2 ? token : RegExp.escape(token.slice(-1));
   });
   return { pattern: new RegExp(`^${source}$`, "s"), isException };
 }

@@ -1,6 +1,5 @@
 // Expressions that give what `JSON.stringify` gives. The replacements are for `synth`, which has to use `jsonencode`, and
 // so has to undo its escaping of the characters that HTML uses.
-import { escapeRegExp } from "@landform/diagnostics";
 import { jsonFunction, textFunction } from "./function-names.js";
 
 const escapes = [
@@ -44,7 +43,7 @@ export function fromJsonText(code: string, form: JsonForm): string | undefined {
 /** `template` with each interpolated result of `jsonText` as a plain interpolation, so that the JSON around it can be parsed. */
 export function withoutJsonText(template: string): string {
   const pattern = ({ start, end }: typeof whole): RegExp =>
-    new RegExp(`${escapeRegExp(`\${${textFunction}(${start}`)}(.*?)${escapeRegExp(`${end})}`)}`, "g");
+    new RegExp(`${RegExp.escape(`\${${textFunction}(${start}`)}(.*?)${RegExp.escape(`${end})}`)}`, "g");
   return template
     .replace(pattern(inString), (_, code) => `\${${code}}`)
     .replace(pattern(whole), (_, code) => `"\${${code}}"`);

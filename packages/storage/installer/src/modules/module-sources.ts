@@ -222,10 +222,10 @@ function httpArchiveAt(address: string): PackageUrl | undefined {
 /** By the first bytes: what servers say of archives is often wrong. */
 async function formatByContent(file: string): Promise<ArchiveFormat> {
   await using handle = await open(file);
-    const { buffer } = await handle.read(Buffer.alloc(6), 0, 6, 0);
-    const start = buffer.toString("hex");
-    if (start.startsWith("504b")) return { kind: "zip" };
-    if (start.startsWith("1f8b")) return { kind: "tar", compression: "gzip" };
-    if (start.startsWith("425a68")) return { kind: "tar", compression: "bzip2" };
-    return { kind: "tar", compression: start === "fd377a585a00" ? "xz" : "none" };
+  const { buffer } = await handle.read(Buffer.alloc(6), 0, 6, 0);
+  const start = buffer.toString("hex");
+  if (start.startsWith("504b")) return { kind: "zip" };
+  if (start.startsWith("1f8b")) return { kind: "tar", compression: "gzip" };
+  if (start.startsWith("425a68")) return { kind: "tar", compression: "bzip2" };
+  return { kind: "tar", compression: start === "fd377a585a00" ? "xz" : "none" };
 }

@@ -73,10 +73,10 @@ export async function fileSha256(file: string): Promise<string> {
   const { size } = await stat(file);
   const digest = createHash("sha256");
   await using handle = await open(file);
-    const buffer = Buffer.allocUnsafe(Math.max(1, Math.min(size, chunkBytes)));
-    for (;;) {
-      const { bytesRead } = await handle.read(buffer, 0, buffer.length);
-      if (bytesRead === 0) return digest.digest("hex");
-      digest.update(buffer.subarray(0, bytesRead));
-    }
+  const buffer = Buffer.allocUnsafe(Math.max(1, Math.min(size, chunkBytes)));
+  for (;;) {
+    const { bytesRead } = await handle.read(buffer, 0, buffer.length);
+    if (bytesRead === 0) return digest.digest("hex");
+    digest.update(buffer.subarray(0, bytesRead));
+  }
 }

@@ -1,4 +1,3 @@
-import { oncePerKey } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { type HttpAnswer, HttpClient, type HttpProblem } from "@landform/http";
 import type { ProcessEnvironment } from "@landform/system";
@@ -55,7 +54,7 @@ export class ServiceHosts {
 
   /** The host that answers for the addresses at `hostname`. Requests carry that host's token, and never the alias's. */
   serverOf(hostname: string): Promise<string> {
-    return oncePerKey(this.#servers, hostname, async () => {
+    return this.#servers.getOrInsertComputed(hostname, async () => {
       // The agents of HCP Terraform define the alias with a `host` block.
       const needsBackend = isBackendAlias(hostname) && !this.#cliConfig.hosts.has(hostname);
       const other = needsBackend ? await this.#backendHost?.() : substituteRegistry(hostname, this.#env);
@@ -106,7 +105,7 @@ export class ServiceHosts {
 
   /** The session for a repository in an OCI registry, which has its own credentials. */
   ociSession(address: RepositoryAddress): Promise<RegistrySession> {
-    return oncePerKey(this.#ociSessions, `${address.registry}/${address.name}`, async () => {
+    return this.#ociSessions.getOrInsertComputed(`${address.registry}/${address.name}`, async () => {
       const { RegistrySession } = await import("../oci/registry-session.js");
       return new RegistrySession(address, {
         http: this.http,

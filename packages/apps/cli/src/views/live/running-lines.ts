@@ -1,5 +1,5 @@
 import { formatModuleInstance, formatResourceInstance } from "@landform/addrs";
-import { escapeLine, formatCount, groupBy } from "@landform/diagnostics";
+import { escapeLine, formatCount } from "@landform/diagnostics";
 import { type RunningCall, timedLine } from "./operation-progress.js";
 import { shortened } from "./text-width.js";
 
@@ -45,7 +45,7 @@ export function runningLines(
     };
   });
   for (let count = rows.length; count > 0; count--) {
-    const groups = groupBy(rows.slice(0, count), ({ heading }) => heading);
+    const groups = Map.groupBy(rows.slice(0, count), ({ heading }) => heading);
     // Sorting keeps a root's groups together, and puts the objects without a heading first.
     const lines = [...groups.keys()]
       .sort()

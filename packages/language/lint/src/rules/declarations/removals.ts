@@ -1,5 +1,5 @@
 import { type AnalyzedModule, blocksOf, type SourceFile } from "@landform/analysis";
-import { DiagnosticList, type Fix, groupBy, memoize, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import { DiagnosticList, type Fix, memoize, type SourceRange, type TextEdit } from "@landform/diagnostics";
 import { type Attribute, type Block, justAttributes, placeAt, removeItem, replaceRange } from "@landform/hcl";
 import { commentsWithin } from "../../comments.js";
 
@@ -31,7 +31,7 @@ const localDefinitions = memoize(({ files }: AnalyzedModule): ReadonlyMap<string
       return attributes.map((attribute) => ({ file, block, attribute, isAlone: attributes.length === 1 }));
     }),
   );
-  return groupBy(definitions, ({ attribute }) => attribute.name);
+  return Map.groupBy(definitions, ({ attribute }) => attribute.name);
 });
 
 function removeDefinition({ file, block, attribute, isAlone }: Definition): TextEdit {

@@ -7,7 +7,7 @@ import {
   textAt,
 } from "@landform/analysis";
 import { dynamic, dynamicUnknown } from "@landform/cty";
-import { type Diagnostic, groupBy, memoize, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
 import { type Expression, type FunctionTable, traversalsIn, walkExpressions } from "@landform/hcl";
 import { extraFileAt } from "../../context/extra-files.js";
 import { type Run, runsOf, runWithoutValues, usingWords } from "../../context/runs.js";
@@ -35,7 +35,7 @@ export const failingExpression: Rule = {
       .flatMap((run) => [...failuresIn(run)])
       .sort((a, b) => compareRanges(a.range, b.range));
     // The same text fails for the same reason wherever it is repeated.
-    for (const [first, ...rest] of groupBy(failures, ({ text }) => text).values()) {
+    for (const [first, ...rest] of Map.groupBy(failures, ({ text }) => text).values()) {
       if (first === undefined) continue;
       const others = new Set(rest.map(({ run }) => run).filter((run) => run !== first.run)).size;
       const more = others === 0 ? "" : `, and in ${others} more environment${others === 1 ? "" : "s"}`;

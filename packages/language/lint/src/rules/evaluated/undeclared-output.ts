@@ -1,4 +1,4 @@
-import { formatRange, groupBy } from "@landform/diagnostics";
+import { formatRange } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import type { Rule } from "../../rule.js";
 
@@ -22,7 +22,10 @@ output "vpc" {
   },
   *check(_, { undeclaredReads = [] }) {
     // The environments of a root, and the callers of a module, share a place.
-    for (const [read] of groupBy(undeclaredReads, ({ range, output }) => `${formatRange(range)} ${output}`).values()) {
+    for (const [read] of Map.groupBy(
+      undeclaredReads,
+      ({ range, output }) => `${formatRange(range)} ${output}`,
+    ).values()) {
       if (read === undefined) continue;
       const { range, output, owner, declared } = read;
       const advice = didYouMean(output, declared) || " Declare it there, or read another output.";

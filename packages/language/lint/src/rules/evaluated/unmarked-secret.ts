@@ -1,7 +1,7 @@
 import { type AnalyzedModule, elementsOf, type SourceFile } from "@landform/analysis";
 import type { Module } from "@landform/config";
 import { asString, containsMarked, type Value, withoutMarks } from "@landform/cty";
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import { appendLineTo, nearestName } from "@landform/hcl";
 import { relativePath } from "../../baseline/baseline-file.js";
 import { writtenAt } from "../../context/extra-files.js";
@@ -81,7 +81,7 @@ const linesByFile = memoize((module: AnalyzedModule) =>
         }),
       ),
     );
-    return groupBy(written, ({ range }) => range.filename);
+    return Map.groupBy(written, ({ range }) => range.filename);
   }),
 );
 

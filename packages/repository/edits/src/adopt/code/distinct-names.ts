@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { identifierNames, stringsIn } from "../../plain/data.js";
 import type { FoundObject } from "../objects/found-object.js";
 import { tagsOf } from "../objects/object-names.js";
@@ -29,7 +28,7 @@ export function blockNames(
 ): ReadonlyMap<FoundObject, string> {
   const names = new Map(objects.map((object) => [object, blockName(object, parents, secrets)]));
   for (let round = 0; round < mostAdditions; round++) {
-    const groups = [...groupBy(objects, (object) => `${object.type}.${names.get(object)}`).values()];
+    const groups = [...Map.groupBy(objects, (object) => `${object.type}.${names.get(object)}`).values()];
     for (const group of groups.filter(({ length }) => length > 1)) {
       const traits = group.map((object) => distinguishingWords(object, parents, secrets));
       const best = mostDistinguishingArgument(traits);

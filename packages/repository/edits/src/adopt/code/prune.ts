@@ -7,7 +7,6 @@ import {
   type Value,
   valueToJson,
 } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { identifierNames, toPlainJson } from "../../plain/data.js";
 import { bisectCandidates } from "../../proof/keep-proved.js";
 import { type BlockChoices, type Body, type Item, itemsAtAllDepths } from "./items.js";
@@ -283,7 +282,7 @@ function choicesThatMayFixErrors(
       item.kind === "argument" && (item.value.kind === "null" || (isEmpty(item) && (item.required || item.sensitive))),
   );
   const variants = (some: readonly Item[]): readonly (readonly Item[])[] => {
-    const byName = [...groupBy(some, ({ names }) => names.join(".")).values()];
+    const byName = [...Map.groupBy(some, ({ names }) => names.join(".")).values()];
     return [...byName, ...byName.flatMap((group) => (group.length > 1 ? group.map((item) => [item]) : []))];
   };
   const dropping = (some: readonly Item[]): readonly BlockChoices[] =>

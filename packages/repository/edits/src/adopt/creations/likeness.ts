@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import type { Leaves } from "@landform/plan";
 
 /** The values of an object, for comparing it with many others. */
@@ -14,7 +13,7 @@ export interface ValueProfile {
 
 export function valueProfileOf({ known }: Leaves): ValueProfile {
   const texts = new Map<string, string>();
-  for (const [path, [only, ...others]] of groupBy([...known], ([, leaf]) => leaf.path)) {
+  for (const [path, [only, ...others]] of Map.groupBy([...known], ([, leaf]) => leaf.path)) {
     if (only === undefined || others.length > 0) continue;
     const [id, { text }] = only;
     if (id.startsWith(`${path}string `) && !/^\s*[[{]/.test(text)) texts.set(path, text.toLowerCase());

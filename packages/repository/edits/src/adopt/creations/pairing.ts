@@ -1,6 +1,5 @@
 import path from "node:path";
 import { formatAbsProviderConfig } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { Draft } from "../../files/draft.js";
 import { toPlainObject } from "../../plain/data.js";
@@ -163,7 +162,7 @@ export class Pairing {
     const isRuledOut = (creation: PlannedCreation, listedKey: string): boolean =>
       this.#rejected.get(creationObjectKey(creation, listedKey))?.isAnotherObject === true;
     this.findings.clear();
-    for (const [key, group] of groupBy(creations, ({ provider }) => formatAbsProviderConfig(provider))) {
+    for (const [key, group] of Map.groupBy(creations, ({ provider }) => formatAbsProviderConfig(provider))) {
       const listings = this.#listings.get(key) ?? new Map<string, Promise<Listing>>();
       this.#listings.set(key, listings);
       const { diagnostics } = await session.withProviders(group.slice(0, 1).map(providerOf), async ([provider]) => {
@@ -203,7 +202,7 @@ export class Pairing {
       if (finding?.kind !== "matches" || finding.score === 0) return [];
       return finding.pairs.map((pair) => ({ pair, score: finding.score, isOnly: finding.count === 1 }));
     });
-    return [...groupBy(proposals, ({ pair }) => keyOfObject(pair)).values()].flatMap((rivals) => {
+    return [...Map.groupBy(proposals, ({ pair }) => keyOfObject(pair)).values()].flatMap((rivals) => {
       const [best, second] = rivals.toSorted((a, b) => Number(b.score > a.score) - Number(a.score > b.score));
       const isClear = best !== undefined && (best.score === Infinity || best.score !== second?.score);
       return isClear && best.isOnly ? [best.pair] : [];

@@ -1,4 +1,4 @@
-import { type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
+import { type DiagnosticSink, memoize } from "@landform/diagnostics";
 import type { ConfiguredProvider } from "@landform/engine";
 import { hasSensitive } from "@landform/schema";
 import type { AdoptRequest, OwnedObjects, PassedOver, SkippedObject, UnlistedType } from "../adoption.js";
@@ -70,7 +70,7 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
   );
   const counted = (reason: PassedOver["reason"]): readonly PassedOver[] =>
     Array.from(
-      groupBy(having(reason).toSorted(byTypeAndName), ({ type }) => type),
+      Map.groupBy(having(reason).toSorted(byTypeAndName), ({ type }) => type),
       ([type, { length: count }]) => {
         const mayBeMore = reason === "content" && seen.filter((each) => each.type === type).length === mostCounted;
         return { type, reason, count, ...(mayBeMore && { more: true }) };
@@ -84,7 +84,7 @@ export async function findObjects(input: FindInput, diags: DiagnosticSink): Prom
     skipped: finder.skipped,
     passedOver: [...counted("content"), ...counted("service")],
     owned: Array.from(
-      groupBy(owned.map(([, owner]) => owner).sort(), (owner) => owner),
+      Map.groupBy(owned.map(([, owner]) => owner).sort(), (owner) => owner),
       ([owner, { length: count }]) => ({ owner, count }),
     ),
     unlisted: runner.unlisted(searches),

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { formatRootBlock, type RootBlock } from "@landform/repository";
 import type { Comparison, RootsFileNote } from "../comparison.js";
 import type { Session } from "../run/environment.js";
@@ -30,7 +29,7 @@ export function impliedRoots(found: readonly FoundEnvironment[], shared: SharedS
   const hasValues = session.set.variables.some(({ kind }) => kind === "value");
   const blocks: RootBlock[] = [];
   const notes: { readonly name: string; readonly text: string }[] = [];
-  for (const [directory, ofRoot] of groupBy(found, (each) => each.directory)) {
+  for (const [directory, ofRoot] of Map.groupBy(found, (each) => each.directory)) {
     const labels = declaredLabels(directory, session);
     for (const environment of ofRoot) {
       const { name, block, hasOtherBackends } = environment;
@@ -49,11 +48,11 @@ export function impliedRoots(found: readonly FoundEnvironment[], shared: SharedS
     }
   }
   return {
-    files: [...groupBy(blocks, ({ file }) => file)].map(([file, own]) => ({
+    files: [...Map.groupBy(blocks, ({ file }) => file)].map(([file, own]) => ({
       file,
       text: `${own.map(({ text }) => text).join("\n\n")}\n`,
     })),
-    notes: [...groupBy(notes, ({ text }) => text)].map(([text, own]) => ({
+    notes: [...Map.groupBy(notes, ({ text }) => text)].map(([text, own]) => ({
       text,
       environments: own.map(({ name }) => name),
     })),

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { absent, meaningOf, type Part, type Step } from "./part.js";
 
 export interface DifferingPart {
@@ -57,7 +56,7 @@ function differingElements(theirs: Part, ours: Part, again: Part): readonly Diff
 
 /** Each element of `other` cancels one equal element: a set can have several that are unknown. */
 function elementsOnlyIn(set: Part, other: Part): Part[] {
-  const equal = groupBy([...other.members.values()], (each) => meaningOf(each));
+  const equal = Map.groupBy([...other.members.values()], (each) => meaningOf(each));
   return [...set.members.values()].filter((element) => equal.get(meaningOf(element))?.pop() === undefined);
 }
 

@@ -1,6 +1,5 @@
 import path from "node:path";
 import { asString, type Path, stringValue, transformValue, type Value } from "@landform/cty";
-import { escapeRegExp } from "@landform/diagnostics";
 import { type Project, withProviderOverrides } from "@landform/project";
 import type { Provider } from "@landform/provider-protocol";
 import { ancestorsOf, isWithin, realPath, withSlashes } from "@landform/system";
@@ -83,7 +82,7 @@ function nameAt(at: Path): string | undefined {
 /** Returns a function that replaces these directories where a path in a text starts with one. */
 function replacing(directories: readonly (readonly [from: string, to: string])[]): (text: string) => string {
   const targets = new Map(directories);
-  const pattern = new RegExp(`(?<![\\w./-])(?:${[...targets.keys()].map(escapeRegExp).join("|")})(?![\\w.-])`, "g");
+  const pattern = new RegExp(`(?<![\\w./-])(?:${[...targets.keys()].map(RegExp.escape).join("|")})(?![\\w.-])`, "g");
   return (text) => text.replace(pattern, (found) => targets.get(found) ?? found);
 }
 

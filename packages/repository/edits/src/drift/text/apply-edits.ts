@@ -1,5 +1,5 @@
 import type { Value } from "@landform/cty";
-import { groupBy, type TextEdit } from "@landform/diagnostics";
+import type { TextEdit } from "@landform/diagnostics";
 import { quoteText } from "@landform/hcl";
 import type { Draft } from "../../files/draft.js";
 import { primitiveText } from "../values/parts.js";
@@ -24,7 +24,7 @@ export function splicesByFile(
   edits: readonly Edit[],
 ): ReadonlyMap<string, { readonly source: SourceText; readonly splices: readonly Splice[] }> {
   const distinct = new Map(edits.map((edit) => [editId(edit), edit]));
-  const byFile = groupBy(distinct.values(), ({ file }) => file);
+  const byFile = Map.groupBy(distinct.values(), ({ file }) => file);
   return new Map(
     Array.from(byFile, ([file, own]) => {
       const source = new SourceText(draft.source(file) ?? new Uint8Array());
@@ -55,7 +55,7 @@ export function locationId({ file, location, patch }: Edit): string {
 type Merged = Edit & { readonly id: string; readonly value: Value };
 
 function textSplicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[] {
-  const merged = [...groupBy(edits, locationId)].flatMap(([id, [first, ...rest]]): readonly Merged[] =>
+  const merged = [...Map.groupBy(edits, locationId)].flatMap(([id, [first, ...rest]]): readonly Merged[] =>
     first
       ? [
           {
@@ -78,7 +78,7 @@ function textSplicesOf(edits: readonly Edit[], source: SourceText): readonly Spl
   const inContainers = merged.flatMap(({ location, id, value, syntax }) =>
     "container" in location ? { ...location, id, value, syntax } : [],
   );
-  const groups = groupBy(inContainers, ({ container }) => `${container.start} ${container.kind}`);
+  const groups = Map.groupBy(inContainers, ({ container }) => `${container.start} ${container.kind}`);
   const reshaped = [...groups.values()].flatMap((own) => {
     const removed = new Set(own.flatMap((item) => (item.kind === "removal" ? item.index : [])));
     const added = own.flatMap((item) => (item.kind === "removal" ? [] : item)).toSorted((a, b) => a.index - b.index);

@@ -3,7 +3,6 @@
 import path from "node:path";
 import type { Module, ResourceConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { quoteText } from "@landform/hcl";
 import type { Edit } from "../text/edit.js";
 import { inlineLiteral } from "../text/literal.js";
@@ -132,7 +131,7 @@ export function editsDeclaringVariable(
  * other modules share its target.
  */
 function variablesFile({ variables }: Module, code: OwnCode): string | undefined {
-  const byFile = groupBy(variables.values(), ({ range }) => range.filename);
+  const byFile = Map.groupBy(variables.values(), ({ range }) => range.filename);
   const isOwn = (filename: string): boolean => {
     const ownership = code.ownership(filename);
     return "file" in ownership && syntaxOfFile(filename) === "hcl" && !code.isLink(filename);

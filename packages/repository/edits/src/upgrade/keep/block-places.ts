@@ -3,7 +3,7 @@
 import path from "node:path";
 import { type AbsResourceInstance, formatAbsResource, formatModule } from "@landform/addrs";
 import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
-import { groupBy, memoize, type SourceRange } from "@landform/diagnostics";
+import { memoize, type SourceRange } from "@landform/diagnostics";
 import { nodesOf } from "../../module-tree.js";
 import type { PlannedEnvironment } from "../planned-environment.js";
 import type { UpgradeSnapshot } from "../scratch/snapshot.js";
@@ -56,5 +56,5 @@ const usesByLocation = memoize(({ initial, snapshot }: PlannedEnvironment) => {
       return place ? { ...use, node, key: blockLocationKey(place) } : [];
     });
   });
-  return groupBy(uses, ({ key }) => key);
+  return Map.groupBy(uses, ({ key }) => key);
 });

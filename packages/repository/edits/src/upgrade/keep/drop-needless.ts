@@ -1,5 +1,4 @@
 import { applyPath, isWhollyKnown } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { blockSettingVariable, firstAttributeOf } from "./candidates.js";
 import { unsetVariablesAffecting } from "./deciding-variables.js";
 import { isLostObjectInEditedBlock, type NewLoss, type SearchSetting, verifyRoundByPlan } from "./edit-search.js";
@@ -28,7 +27,7 @@ export async function dropUnneededArguments(
     const without = (dropped: readonly KeepingEdit[]) => start.filter((each) => !dropped.includes(each));
     const { kept: needless, rejected } = await verifyRoundByPlan(
       {
-        steps: [...groupBy(open, blockLocationKey).values()].flatMap((own) => own.slice(-1)),
+        steps: [...Map.groupBy(open, blockLocationKey).values()].flatMap((own) => own.slice(-1)),
         editOf: (argument) => argument,
         editsWith: without,
         judge(batch, { harms }) {

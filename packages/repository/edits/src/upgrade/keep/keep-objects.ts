@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import type { Draft } from "../../files/draft.js";
 import { objectName } from "../plan-difference.js";
@@ -103,9 +102,9 @@ class EditSearch {
     await this.#addMoves();
     // Try all old defaults at once first, because some only help together, such as two parts of a name.
     const oldDefaults = this.#untriedGuesses().filter(({ candidate }) => candidate?.argument.isOldDefault);
-    if (groupBy(oldDefaults, targetBlockKey).size < oldDefaults.length) await this.#tryGuesses(oldDefaults);
+    if (Map.groupBy(oldDefaults, targetBlockKey).size < oldDefaults.length) await this.#tryGuesses(oldDefaults);
     while (this.#setting.signal?.aborted !== true) {
-      const batch = [...groupBy(this.#untriedGuesses(), targetBlockKey).values()].flatMap((guesses) =>
+      const batch = [...Map.groupBy(this.#untriedGuesses(), targetBlockKey).values()].flatMap((guesses) =>
         guesses.slice(0, 1),
       );
       for (const guess of batch) this.#tried.add(guessKey(guess));
@@ -149,7 +148,7 @@ class EditSearch {
         return argumentsThatMayPreventLoss({ ...loss, environments }).map((candidate) => ({ candidate, loss }));
       }),
     );
-    const guesses = [...groupBy(pairs, ({ candidate }) => candidateKey(candidate)).values()].flatMap((alike) =>
+    const guesses = [...Map.groupBy(pairs, ({ candidate }) => candidateKey(candidate)).values()].flatMap((alike) =>
       alike.slice(0, 1).map(({ candidate, loss }) => ({
         candidate,
         edit: candidate.argument,
@@ -206,7 +205,7 @@ function guessKey({ candidate, losses }: Guess): string {
 }
 
 function guessMakesProgress({ losses }: Guess, { before, after }: BatchPlans): boolean {
-  const byEnvironment = [...groupBy(losses, ({ environment }) => environment)];
+  const byEnvironment = [...Map.groupBy(losses, ({ environment }) => environment)];
   const distancesIn = (planOf: BatchPlans["after"]) =>
     byEnvironment.map(([environment, own]) =>
       distanceFromKeepingObjects(

@@ -2,7 +2,7 @@ import { formatMoveEndpoint } from "@landform/addrs";
 import { argumentOf, contentOf } from "@landform/analysis";
 import { parseFile } from "@landform/config";
 import type { Value } from "@landform/cty";
-import { groupBy, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import type { SourceRange, TextEdit } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { appendLineTo, type Block, type Expression } from "@landform/hcl";
 import { movedBlocksText } from "@landform/project";
@@ -54,7 +54,7 @@ export function applyEditsToDraft(start: Draft, edits: readonly KeepingEdit[]): 
 
 /** Group the `moved` blocks by file, removing the duplicates from environments that share a module. */
 export function movesByFile(edits: readonly KeepingEdit[]): ReadonlyMap<string, FoundMoves["blocks"]> {
-  const byFile = groupBy(
+  const byFile = Map.groupBy(
     edits.filter((edit) => edit.kind === "moves"),
     ({ file }) => file,
   );
@@ -78,7 +78,7 @@ export function unitInputsAddedBy(
 
 function withArguments(draft: Draft, added: readonly AddedArgument[]): Draft | undefined {
   const edits: TextEdit[] = [];
-  for (const own of groupBy(added, blockLocationKey).values()) {
+  for (const own of Map.groupBy(added, blockLocationKey).values()) {
     const { file, header } = own[0] ?? {};
     const source = file === undefined ? undefined : draft.source(file);
     if (file === undefined || source === undefined) return undefined;

@@ -1,5 +1,4 @@
 import { formatAbsResourceInstance, formatMoveEndpoint, type ModuleInstance, type MoveEndpoint } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import type { PlannedEnvironment } from "../planned-environment.js";
@@ -56,7 +55,7 @@ export function placeMovesInCallingModules(
       block: { from: relativeToDepth(block.from, depth), to: relativeToDepth(block.to, depth) },
     };
   });
-  return [...groupBy(placed, ({ module }) => module).values()].map((own) => ({
+  return [...Map.groupBy(placed, ({ module }) => module).values()].map((own) => ({
     edit: { kind: "moves", file: own[0]?.file ?? "", blocks: own.map(({ block }) => block) },
     losses: own.flatMap(({ losses }) => losses),
   }));

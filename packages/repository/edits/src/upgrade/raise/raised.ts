@@ -1,6 +1,6 @@
 import { contentOf } from "@landform/analysis";
 import { parseFile } from "@landform/config";
-import { escapeRegExp, type SourceRange, type TextEdit } from "@landform/diagnostics";
+import type { SourceRange, TextEdit } from "@landform/diagnostics";
 import { blockRange } from "@landform/hcl";
 import type { Draft } from "../../files/draft.js";
 import type { Repair, VersionEdit } from "../upgrade.js";
@@ -48,7 +48,7 @@ export function replaceVersion(draft: Draft, range: SourceRange, replacement: Re
   const source = draft.source(filename) ?? new Uint8Array();
   // Decode as Latin-1, so that string indexes equal byte offsets.
   const text = Buffer.from(source).toString("latin1");
-  const version = escapeRegExp(from);
+  const version = RegExp.escape(from);
   const asString = `(?<=")${version}(?=\\\\?")`;
   const inAddress = `(?<=[?&]${prefix})${version}(?=["&]|//)`;
   const pattern = new RegExp(prefix === undefined ? asString : `${inAddress}|${asString}`, "g");

@@ -1,5 +1,5 @@
 import { formatVersion } from "@landform/addrs";
-import { escapeRegExp, type TextEdit } from "@landform/diagnostics";
+import type { TextEdit } from "@landform/diagnostics";
 import type { Draft } from "../../files/draft.js";
 import type { Release } from "../releases/index.js";
 
@@ -29,7 +29,7 @@ export function commentEdits(draft: Draft, edit: TextEdit, from: Release, to: Re
     ...commentsAbove(own),
     ...(blockHeader.test(lines[header]?.text ?? "") ? commentsAbove(header) : []),
   ];
-  const oldVersion = new RegExp(String.raw`(?<![\d.])${escapeRegExp(versionNumberOf(from))}(?![\w-]|\.\d)`, "g");
+  const oldVersion = new RegExp(String.raw`(?<![\d.])${RegExp.escape(versionNumberOf(from))}(?![\w-]|\.\d)`, "g");
   // Skip a version without dots, such as v5: a lone number in a comment could mean anything.
   if (!versionNumberOf(from).includes(".")) return [];
   return comments.flatMap((comment) =>

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { Limiter } from "@landform/dag";
-import { abridge, type Diagnostic, groupBy, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import { abridge, type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import { SharedDownloads, withTemporaryDirectory } from "@landform/installer";
 import type { Root } from "@landform/multi-root";
 import { withSlashes } from "@landform/system";
@@ -141,7 +141,7 @@ function availableUpgradeOf(root: string, dependency: Dependency, standing: Vers
 function listingErrors(
   unlisted: readonly (ListingFailure & { readonly dependency: Dependency })[],
 ): readonly Diagnostic[] {
-  const groups = groupBy(unlisted, ({ place, dependency }) => `${dependency.kind === "provider"} ${place}`);
+  const groups = Map.groupBy(unlisted, ({ place, dependency }) => `${dependency.kind === "provider"} ${place}`);
   return [...groups.values()].map((group) => {
     const names = abridge([...new Set(group.map(({ dependency }) => dependency.address))], 5).join(", ");
     const detail = `The releases of ${names} are not known: ${group[0]?.reason.trim().replace(/\.$/, "")}.\n\nCheck the address and your access to it, and run the command again.`;

@@ -1,5 +1,4 @@
 import { compareVersions } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { Dependency, Release, Releases } from "./dependency.js";
 import { hasSource, packageName } from "./source-names.js";
 import { versionStatusOf } from "./standing.js";
@@ -41,14 +40,14 @@ export function sourcesInUse(all: readonly Use[]): readonly SourceInUse[] {
         !dependency.isIndirect && (releases.all.length > 0 || dependency.origin.kind === "git"),
     )
     .map((use) => ({ ...use, standing: versionStatusOf(use.dependency, use.releases) }));
-  const byPackage = groupBy(uses, ({ dependency }) => packageName(dependency));
+  const byPackage = Map.groupBy(uses, ({ dependency }) => packageName(dependency));
   const rows = [...byPackage].flatMap(([name, ofPackage]) => {
     const hasSeveralLines = new Set(ofPackage.flatMap(({ releases }) => releases.all.at(-1)?.name ?? [])).size > 1;
     const last = name.slice(name.lastIndexOf("/") + 1);
     const isShortened =
       ofPackage[0]?.dependency.origin.kind === "git" &&
       uses.every((use) => !hasSource(use.dependency, last) || ofPackage.includes(use));
-    const groups = groupBy(ofPackage, ({ dependency }) =>
+    const groups = Map.groupBy(ofPackage, ({ dependency }) =>
       hasSeveralLines && dependency.subdirectory ? `//${dependency.subdirectory}` : "",
     );
     return [...groups].flatMap(([directory, own]): readonly SourceInUse[] => {
@@ -84,7 +83,7 @@ function versionsOf(uses: readonly (Use & { readonly release: Release | undefine
   const sorted = uses.toSorted((a, b) =>
     a.release && b.release ? byVersion(a.release, b.release) : Number(!a.release) - Number(!b.release),
   );
-  const groups = groupBy(sorted, ({ release, dependency }) => release?.name ?? dependency.present ?? "none");
+  const groups = Map.groupBy(sorted, ({ release, dependency }) => release?.name ?? dependency.present ?? "none");
   return Array.from(groups, ([version, own]) => ({
     version,
     isRelease: own[0]?.release !== undefined,

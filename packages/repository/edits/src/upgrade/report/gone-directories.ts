@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { formatModule } from "@landform/addrs";
 import { isConfigurationFile } from "@landform/analysis";
-import { escapeRegExp, quoted } from "@landform/diagnostics";
+import { quoted } from "@landform/diagnostics";
 import { decodeText, withSlashes } from "@landform/system";
 import { readIfPresent } from "../../files/draft.js";
 import type { MissingDirectory } from "../scratch/install-modules.js";
@@ -48,7 +48,7 @@ function directoryRepair(place: FileLine, owner: string, name: string, likely: s
  */
 function lineOfDirectory({ unit: { source, file: own, filesRead } }: MissingSource): FileLine {
   const fallback = { file: source.range?.filename ?? own, line: source.range?.start.line ?? 1 };
-  const mention = new RegExp(String.raw`^\s*[^\s#/].*//${escapeRegExp(source.subdirectory)}/?["?]`);
+  const mention = new RegExp(String.raw`^\s*[^\s#/].*//${RegExp.escape(source.subdirectory)}/?["?]`);
   for (const file of [fallback.file, ...filesRead.filter((each) => each.endsWith(".hcl"))]) {
     const lines = decodeText(readIfPresent(file) ?? new Uint8Array()).split("\n");
     const index = lines.findIndex((line) => mention.test(line));

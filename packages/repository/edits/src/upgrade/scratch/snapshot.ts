@@ -1,13 +1,7 @@
 import { mkdtemp, realpath } from "node:fs/promises";
 import path from "node:path";
 import type { Value } from "@landform/cty";
-import {
-  type Diagnostic,
-  DiagnosticList,
-  escapeRegExp,
-  type SourceLookup,
-  type SourceRange,
-} from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type SourceLookup, type SourceRange } from "@landform/diagnostics";
 import {
   type DataDirectory,
   dataDirectoryOf,
@@ -135,7 +129,7 @@ export class UpgradeSnapshot {
   /** Replace the scratch directory's paths in `text` with the paths that the files will have after `init`. */
   withShownPaths(text: string): string {
     const paths = new RegExp(
-      `(?:(?:\\.\\./)+|/)${escapeRegExp(withSlashes(this.scratch.top).slice(1))}[^\\s"',:]*`,
+      `(?:(?:\\.\\./)+|/)${RegExp.escape(withSlashes(this.scratch.top).slice(1))}[^\\s"',:]*`,
       "g",
     );
     return text.replace(paths, (found) => this.shownName(found));

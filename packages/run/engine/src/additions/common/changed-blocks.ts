@@ -1,6 +1,6 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import type { Path } from "@landform/cty";
-import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
+import { addToGroup, memoize } from "@landform/diagnostics";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
@@ -39,7 +39,7 @@ export class ChangedBlocks {
     this.sources = new ValueSources(vertices, input);
     this.#input = input;
     this.#all = changes;
-    this.#changesByType = groupBy(this.changes, typeOf);
+    this.#changesByType = Map.groupBy(this.changes, typeOf);
     this.#blocks = new Map([...input.facts.keys()].map((vertex) => [formatConfigResource(vertex.address), vertex]));
     for (const change of this.changes) addToGroup(this.#changes, blockNameOf(change), change);
   }

@@ -1,6 +1,6 @@
 import type { Path, Value } from "@landform/cty";
 import { pathsEqual } from "@landform/cty";
-import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
+import { addToGroup, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { valueAt } from "../../resource/value-at.js";
 import { argumentsAt, blockNameOf, type ChangedBlocks, typeOf } from "../common/changed-blocks.js";
@@ -41,7 +41,7 @@ export class Obstacles {
   constructor(replacements: Iterable<Change>, blocks: ChangedBlocks) {
     this.#blocks = blocks;
     this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
-    this.#oldByType = groupBy(this.#oldObjects, typeOf);
+    this.#oldByType = Map.groupBy(this.#oldObjects, typeOf);
     this.#inputs = new ChangedInputs(this.#oldObjects, blocks);
   }
 

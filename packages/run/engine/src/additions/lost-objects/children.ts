@@ -1,6 +1,6 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { expressionsInBody } from "@landform/analysis";
-import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
+import { addToGroup, memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { ConfigVertex, ProviderVertex, ResourceVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
@@ -41,7 +41,7 @@ export class Children {
   of(parents: readonly Change[]): ReadonlyMap<Change, Change> {
     const byName = new Map<string, Change[]>();
     for (const parent of parents) for (const name of this.#namesOf(parent)) addToGroup(byName, name, parent);
-    const byBlock = groupBy(parents, blockNameOf);
+    const byBlock = Map.groupBy(parents, blockNameOf);
     const wanted = new Set(parents);
     const found = new Map<Change, Change>();
     for (const child of this.dependentsOf(parents)) {

@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { resourceSchema } from "../../providers/schemas.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
@@ -13,13 +12,13 @@ type Change = ResourceInstanceChange;
  */
 export function findReplacements({ plan, schemas }: ApplyRun): ReadonlyMap<Change, Change> {
   const successors = new Map(plan.changes.filter(({ change }) => isReplace(change.action)).map((each) => [each, each]));
-  const deleted = groupBy(
+  const deleted = Map.groupBy(
     plan.changes.filter(({ change }) => change.action === "delete"),
     typeOf,
   );
   if (deleted.size === 0) return successors;
   const created = plan.changes.filter((each) => each.change.action === "create" && deleted.has(typeOf(each)));
-  for (const [type, heirs] of groupBy(created, typeOf)) {
+  for (const [type, heirs] of Map.groupBy(created, typeOf)) {
     const [first] = heirs;
     const schema = first && resourceSchema(schemas, first.provider.provider, first.address.resource)?.block;
     if (schema === undefined) continue;

@@ -1,6 +1,5 @@
 import { asMap, withoutMarks } from "@landform/cty";
 import type { GraphDraft } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import { connectUnlessCyclic, type OptionalEdge } from "../../graph/ordering/connect-unless-cyclic.js";
 import { isDestroyedLate } from "../../graph/ordering/object-before.js";
@@ -26,8 +25,8 @@ export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput):
   const leaving = [...destroyed, ...made.filter(changesText)];
   if (leaving.length === 0 || made.length === 0) return;
   const blocks = new ChangedBlocks(plan.changes, vertices.filter(isConfigVertex), input);
-  const madeByType = groupBy(made, typeOf);
-  const successions = [...groupBy(leaving, typeOf)]
+  const madeByType = Map.groupBy(made, typeOf);
+  const successions = [...Map.groupBy(leaving, typeOf)]
     .flatMap(([type, old]) => splitByPlace({ leaving: old, heirs: madeByType.get(type) ?? [] }, plan))
     .filter(({ heirs }) => heirs.length > 0)
     .flatMap(({ leaving: old, heirs }) => [

@@ -1,7 +1,6 @@
 // The settings of a provider that say where it works.
 
 import { type Type, type Value, walkValue } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { scalarOf } from "../common/object-names.js";
 
 /** Two configurations work in different places if a setting of one of these kinds differs, or if only one has the kind. */
@@ -33,7 +32,7 @@ type Fact = readonly [name: string, text: string];
 /** Where a provider with these settings works. A fact that depends on an unknown value is left out. */
 export function placeFacts(settings: Value, homeDirectory?: string): readonly Fact[] {
   const given = givenSettings(settings);
-  const values = [...groupBy(given, ({ names }) => names.join(".").replace("config_paths", "config_path"))];
+  const values = [...Map.groupBy(given, ({ names }) => names.join(".").replace("config_paths", "config_path"))];
   return [...values.flatMap(([name, found]) => valueFacts(name, found, homeDirectory)), ...presenceFacts(given)];
 }
 

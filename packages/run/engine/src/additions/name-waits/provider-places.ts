@@ -1,6 +1,5 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import type { FileAccess } from "@landform/lang";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import { attributeText } from "../common/object-names.js";
@@ -20,7 +19,7 @@ export function providerPlaces(
   const acting = changes.filter(
     ({ address, change }) => address.resource.mode === "managed" && change.action !== "no-op",
   );
-  const rivals = [...groupBy(acting, ({ address }) => address.resource.type).values()]
+  const rivals = [...Map.groupBy(acting, ({ address }) => address.resource.type).values()]
     .map((ofType) => [...new Set(ofType.map(providerOf))])
     .filter((providers) => providers.length > 1);
   const numbers = new Map<string, number>();
@@ -39,7 +38,10 @@ export function providerPlaces(
 /** Pair the leaving objects with the heirs whose providers may work in the same place. */
 export function splitByPlace(succession: Succession, { providerPlaces: places }: Plan): readonly Succession[] {
   if (places === undefined) return [succession];
-  const groups = groupBy(succession.leaving, (old) => `${providerOf(old.change)} ${irrelevantSettings(old).join()}`);
+  const groups = Map.groupBy(
+    succession.leaving,
+    (old) => `${providerOf(old.change)} ${irrelevantSettings(old).join()}`,
+  );
   return [...groups.values()].map((leaving) => {
     const [old] = leaving;
     const place = old ? [...(places.get(providerOf(old.change)) ?? [])] : [];

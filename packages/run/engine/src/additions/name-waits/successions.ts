@@ -10,7 +10,6 @@ import {
   type Value,
   valueToJson,
 } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import type { ApplyVertex, DestroyVertex } from "../../graph/vertex.js";
 import { valueAt } from "../../resource/value-at.js";
 import { argumentsAt, blocksIn, type ChangedBlocks } from "../common/changed-blocks.js";
@@ -94,14 +93,17 @@ function splitByScope(
 function shiftsIn({ leaving, heirs }: Succession): readonly Succession[] {
   const listOf = ({ change }: Leaving): string => formatAbsResource(change.address);
   const renamed = leaving.filter(({ kind, change }) => kind === "apply" && typeof change.address.key === "number");
-  const heirsByList = groupBy(heirs, listOf);
-  return Array.from(groupBy(renamed, listOf), ([list, old]) => ({ leaving: old, heirs: heirsByList.get(list) ?? [] }));
+  const heirsByList = Map.groupBy(heirs, listOf);
+  return Array.from(Map.groupBy(renamed, listOf), ([list, old]) => ({
+    leaving: old,
+    heirs: heirsByList.get(list) ?? [],
+  }));
 }
 
 /** Pair the heirs with the objects whose present values at `paths` they get. */
 function matchAt(paths: readonly Path[], { leaving, heirs }: Succession): readonly Succession[] {
-  const byKey = groupBy(heirs, ({ change }) => keyAt(paths, change.change.after));
-  return [...groupBy(leaving, ({ change }) => keyAt(paths, change.change.before))].flatMap(([key, old]) => {
+  const byKey = Map.groupBy(heirs, ({ change }) => keyAt(paths, change.change.after));
+  return [...Map.groupBy(leaving, ({ change }) => keyAt(paths, change.change.before))].flatMap(([key, old]) => {
     const matching = key === undefined ? undefined : byKey.get(key);
     return matching === undefined ? [] : [{ leaving: old, heirs: matching }];
   });

@@ -1,6 +1,6 @@
 import { compareAbsResourceInstances, formatConfigResource } from "@landform/addrs";
 import { nullValue } from "@landform/cty";
-import { DiagnosticList, groupBy, noBytes } from "@landform/diagnostics";
+import { DiagnosticList, noBytes } from "@landform/diagnostics";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import { impliedType } from "@landform/schema";
 import { WorkingState } from "@landform/state";
@@ -39,7 +39,7 @@ export function repeatChecks(
       const parts = fleet.members.flatMap((member) => member.parts.map(({ change }) => change));
       const observed = parts.filter((change) => dependencies.includes(blockNameOf(change)));
       // A check that was read although all that it observes changes has to be given a `depends_on`.
-      return [...groupBy(observed, blockNameOf).values()].some((changes) => !changes.some(changesObject));
+      return [...Map.groupBy(observed, blockNameOf).values()].some((changes) => !changes.some(changesObject));
     }),
   );
   const reads = blocks.flatMap(([vertex]) => plannedReads(vertex, built, schemas));

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance, instanceKeyValue } from "@landform/addrs";
 import { dynamicUnknown, nullValue } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, groupBy, noBytes } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, noBytes } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
@@ -16,7 +16,7 @@ export function taintTriggered(round: Round): readonly Diagnostic[] {
   const ready = waitingObjects(staying, round).filter(
     ({ deposedKey, stored }) => deposedKey === undefined && stored.status === "ready",
   );
-  return [...groupBy(ready, blockOf)].flatMap(([name, objects]): readonly Diagnostic[] => {
+  return [...Map.groupBy(ready, blockOf)].flatMap(([name, objects]): readonly Diagnostic[] => {
     const block = round.blocks.get(name);
     const triggered = objects.filter((object) => block !== undefined && fires(block, object, round));
     if (block === undefined || triggered.length === 0) return [];

@@ -1,7 +1,6 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { attributeOf, isWhollyKnown } from "@landform/cty";
 import { reachable } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { DeferredChange } from "@landform/plan";
 import { withChecksNeeded } from "../../graph/program-checks.js";
 import { isOfResource } from "../../graph/transforms/keep-selected.js";
@@ -48,7 +47,7 @@ function firstSources(sources: readonly string[], round: Round): readonly string
 
 function unknownSources(round: Round): readonly string[] {
   const { results, context } = round.run;
-  const changes = groupBy(results.changes.filter(acts), blockOf);
+  const changes = Map.groupBy(results.changes.filter(acts), blockOf);
   const isUnknown = (block: string, attribute: string | undefined): boolean =>
     (changes.get(block) ?? []).some(
       ({ change: { after } }) =>

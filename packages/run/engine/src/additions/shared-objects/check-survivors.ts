@@ -1,7 +1,7 @@
 // An object that shares an ID, its identity or its arguments with a destroyed one is read before and after the deletion.
 
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, groupBy, memoize } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, memoize } from "@landform/diagnostics";
 import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import { resourceSchema } from "../../providers/schemas.js";
@@ -42,7 +42,7 @@ export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Prom
   const traits = run.destroyed.flatMap((cause) =>
     (doomed.get(formatObject(cause.change)) ?? []).map((trait) => ({ trait, cause })),
   );
-  const byTrait = groupBy(traits, ({ trait }) => trait);
+  const byTrait = Map.groupBy(traits, ({ trait }) => trait);
   const checks = allSuspects(run).flatMap((suspect) => {
     const name = formatAbsResourceInstance(suspect.address);
     // A successor that was created after the deletion cannot have been hit by it.

@@ -6,7 +6,7 @@ import {
   moduleOf,
 } from "@landform/addrs";
 import { moduleAt } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { commandFor, type Dialect, shellWord } from "@landform/dialect";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import { removalOf, removedBlocks } from "../../refactoring/removed-blocks.js";
@@ -31,7 +31,7 @@ export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dia
   const deletionsFirst = all.toSorted(
     (a, b) => Number(b.touched.fate === "destroyed") - Number(a.touched.fate === "destroyed"),
   );
-  return [...groupBy(isRefused ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
+  return [...Map.groupBy(isRefused ? losses : deletionsFirst, mistakeOf).values()].flatMap((collisions) => {
     const [first] = collisions;
     if (first === undefined) return [];
     const diagnostic = first.kind === "loss" ? refusal(first, collisions, dialect) : warning(first);

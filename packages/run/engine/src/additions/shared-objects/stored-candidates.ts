@@ -1,4 +1,3 @@
-import { escapeRegExp } from "@landform/diagnostics";
 import type { Fields } from "../common/fields.js";
 import type { Holder, StoredObjectTest } from "./holders.js";
 import { globalIdNames, providerParts } from "./proof.js";
@@ -37,7 +36,7 @@ const needsParsing = String.raw`"[^"\\]*\\|[-\dtf]`;
 
 /** Patterns for a JSON member with one of the names, whose value may be one of the texts. */
 function memberPatterns(names: readonly string[], texts: readonly string[]): readonly RegExp[] {
-  const literals = texts.map((text) => escapeRegExp(`"${text}"`.slice(0, comparedLength)));
+  const literals = texts.map((text) => RegExp.escape(`"${text}"`.slice(0, comparedLength)));
   const patterns: RegExp[] = [];
   for (let start = 0; start < literals.length; start += textsPerPattern) {
     const values = literals.slice(start, start + textsPerPattern).join("|");

@@ -1,6 +1,5 @@
 // An item has shifted if the plan gives one index the values that identify the object at another.
 import { attributeStep, formatPath, type Path, type Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import { writtenAt } from "../../evaluate/written-argument.js";
 import { valueAt } from "../../resource/value-at.js";
@@ -66,8 +65,8 @@ function mayChangeAt(path: Path, planned: ResourceInstanceChange): boolean {
 
 /** Pair the old and the new indexes that alone have some values at `paths`, unless their `names` differ. */
 function matchItems({ changes }: Series, paths: readonly Path[], names: readonly Path[]): Shift {
-  const olds = groupBy(changes, ([, { change }]) => signatureOf(change.before, paths));
-  const news = groupBy(changes, ([, { change }]) => signatureOf(change.after, paths));
+  const olds = Map.groupBy(changes, ([, { change }]) => signatureOf(change.before, paths));
+  const news = Map.groupBy(changes, ([, { change }]) => signatureOf(change.after, paths));
   const shift = new Map<number, number>();
   for (const [signature, [old, ...otherOlds]] of olds) {
     const [fresh, ...otherNews] = news.get(signature) ?? [];

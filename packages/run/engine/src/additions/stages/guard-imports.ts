@@ -8,7 +8,7 @@ import {
 } from "@landform/addrs";
 import type { ImportConfig } from "@landform/config";
 import { moduleAt } from "@landform/config";
-import { abridge, type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
+import { abridge, type Diagnostic, memoize } from "@landform/diagnostics";
 import {
   isForgettingReplace,
   isReplace,
@@ -33,7 +33,7 @@ export function importErrors(plan: Plan, context: OperationContext): readonly Di
   const imports = [...plan.changes, ...plan.deferred.map(({ change }) => change)].filter(
     (planned) => planned.change.importing !== undefined && !isExempt(planned, plan.lifecycleRules),
   );
-  const errors = [...groupBy(imports, blockNameOf)].flatMap(([target, changes]) => {
+  const errors = [...Map.groupBy(imports, blockNameOf)].flatMap(([target, changes]) => {
     const blocks = config.module.imports.filter((block) => formatConfigResource(block.target) === target);
     const active = blocks.filter((block) => importedIds(block, stage.values).length > 0);
     const shown = active.length > 0 ? active : blocks;
@@ -74,7 +74,7 @@ export function forgetImported(plan: Plan, { stage }: OperationContext): readonl
 
 /** A state does not record how it got an object. One counts as imported if an `import` block of the stage has its ID. */
 function deletionsOfImported({ changes, lifecycleRules }: Plan, { values }: Stage): readonly ResourceInstanceChange[] {
-  const blocks = groupBy(values.node.module.imports, ({ target }) => formatConfigResource(target));
+  const blocks = Map.groupBy(values.node.module.imports, ({ target }) => formatConfigResource(target));
   if (blocks.size === 0) return [];
   const idsOf = memoize((block: ImportConfig) => importedIds(block, values));
   return changes.filter((planned) => {

@@ -1,6 +1,5 @@
 // The name waits may take too many or too few arguments, which costs an apply only a wait. A refusal needs
 // exactly those of which the ID is made.
-import { escapeRegExp } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
 import { type Fields, metadataNameFields } from "../common/fields.js";
 import { delimited } from "../common/object-names.js";
@@ -91,7 +90,7 @@ function splitId(id: string, all: readonly Argument[]): { readonly parts: readon
   const positions = new Map<Argument, number>();
   const take = (argument: Argument, text: string): void => {
     if (text === "" || positions.has(argument) || !rest.includes(text)) return;
-    rest = rest.replace(new RegExp(`(?<![a-zA-Z0-9])${escapeRegExp(text)}(?![a-zA-Z0-9])`), (_, position: number) => {
+    rest = rest.replace(new RegExp(`(?<![a-zA-Z0-9])${RegExp.escape(text)}(?![a-zA-Z0-9])`), (_, position: number) => {
       positions.set(argument, position);
       return slot.repeat(text.length);
     });

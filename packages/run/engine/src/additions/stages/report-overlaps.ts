@@ -2,7 +2,7 @@
 import { formatAbsResourceInstance, moduleOf } from "@landform/addrs";
 import { moduleAt } from "@landform/config";
 import { attributeStep } from "@landform/cty";
-import { type Diagnostic, groupBy, type SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../../diagnostics.js";
 import { resourceConfig } from "../../evaluate/resource-config.js";
@@ -30,7 +30,7 @@ export function overlapErrors(
   { stage, baseName }: Pair,
   context: OperationContext,
 ): readonly Diagnostic[] {
-  const groups = groupBy(overlaps, ({ kind, planned }) => (kind === "held" ? kind : blockNameOf(planned)));
+  const groups = Map.groupBy(overlaps, ({ kind, planned }) => (kind === "held" ? kind : blockNameOf(planned)));
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];

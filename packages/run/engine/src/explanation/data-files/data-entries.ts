@@ -1,4 +1,4 @@
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import { type DataTree, documentIn, treeOfLines } from "./data-tree.js";
 import { type TreeCache, treeOfText } from "./parse-tree.js";
 
@@ -103,7 +103,7 @@ function pairElements(old: Entry, next: Entry): readonly Pair[] {
   const paired: Pair[] = [];
   let [before, after] = [[...childrenOf(old)], [...childrenOf(next)]];
   const pairBy = (keyOf: (entry: Entry) => string | undefined): void => {
-    const candidates = groupBy(before, keyOf);
+    const candidates = Map.groupBy(before, keyOf);
     after = after.filter((entry) => {
       const other = candidates.get(keyOf(entry))?.shift();
       if (other) paired.push([other, entry]);

@@ -1,5 +1,4 @@
 import type { Value } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import type { DataPlace, Origin } from "@landform/plan";
 import type { Compared } from "../origin-roles.js";
 import type { FileUse } from "../use.js";
@@ -54,10 +53,10 @@ export function withDataPlaces(origins: readonly Origin[], trace: DataTrace, inp
     ({ name, setBy }) => hasFallback && trace.overrides.has(name) && setBy?.kind === "file",
   );
   const rivals = new Set(all.some(({ evidence }) => evidence) ? [...explaining, ...choosing, ...overriding] : []);
-  const distinct = [...groupBy(all, placeOf).values()].flatMap(
+  const distinct = [...Map.groupBy(all, placeOf).values()].flatMap(
     (alike) => alike.find(({ isCertain }) => isCertain) ?? alike.slice(0, 1),
   );
-  const byUse = groupBy(distinct, ({ use }) => use);
+  const byUse = Map.groupBy(distinct, ({ use }) => use);
   const ranks = new Map(Array.from(byUse.keys(), (use, rank) => [use, rank]));
   const useOf = ({ data }: Origin): FileUse | undefined => data && trace.uses.get(data);
   const rankOf = (use: FileUse | undefined): number => (use && ranks.get(use)) ?? ranks.size;

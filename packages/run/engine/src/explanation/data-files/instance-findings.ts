@@ -1,4 +1,4 @@
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import type { FileUse } from "../use.js";
 import { entriesIn } from "./data-entries.js";
 import type { FileRead } from "./file-reads.js";
@@ -74,7 +74,7 @@ const namingOf = memoize(({ path, names }: Extract<FileRead, { readonly kind: "l
   const extension = /\.\w+$/.exec(path)?.[0] ?? "";
   const withExtension = (name: string): string => (name.endsWith(extension) ? name : name + extension);
   const baseOf = (name: string): string => withExtension(name.slice(name.lastIndexOf("/") + 1));
-  const [filesByPath, filesByBase] = [groupBy(names, (name) => name), groupBy(names, baseOf)];
+  const [filesByPath, filesByBase] = [Map.groupBy(names, (name) => name), Map.groupBy(names, baseOf)];
   return memoize((keys: ReadonlySet<string>) => ({
     withExtension,
     baseOf,

@@ -1,5 +1,4 @@
 // A plan has no earlier version of a data file. A line is found by looking for what is new in the attribute.
-import { groupBy } from "@landform/diagnostics";
 import { existence } from "../../evaluate/selector.js";
 import type { FileUse } from "../use.js";
 import { type AddedEntry, agreement, type Differences, type Entry, entriesIn, hasText } from "./data-entries.js";
@@ -37,7 +36,7 @@ export function valueCandidates(selections: readonly Selection[], differences: D
   const reaching = best(best(selections, givesValue), ({ entry, isAbsent }) =>
     Number(!isAbsent || entry.path.length > 0),
   );
-  return [...groupBy(reaching, ({ use }) => use.read.path).values()].flatMap((inFile) => {
+  return [...Map.groupBy(reaching, ({ use }) => use.read.path).values()].flatMap((inFile) => {
     const deepest = best(inFile, ({ entry }) => entry.path.length);
     const isOnePlace = new Set(deepest.map(({ entry }) => entry.tree.line)).size === 1;
     return deepest
@@ -69,7 +68,7 @@ function newLines(
   const scalars = searched.flatMap(({ use, entry }) =>
     scalarsIn(entry).map(({ path, tree }): Scalar => ({ path, tree, use, isSelected: tree === entry.tree })),
   );
-  const [inFiles, unchanged] = [groupBy(scalars, textOf), groupBy(kept.flatMap(scalarsIn), textOf)];
+  const [inFiles, unchanged] = [Map.groupBy(scalars, textOf), Map.groupBy(kept.flatMap(scalarsIn), textOf)];
   const selected = scalars.filter(({ isSelected }) => isSelected);
   const costOf = (change: AddedEntry): number =>
     (inFiles.get(textOf(change))?.length ?? selected.length * stepsPerText) +
@@ -106,7 +105,7 @@ function bestMatches(
   unchanged: ReadonlyMap<string, readonly Entry[]>,
   budget: WorkBudget,
 ): readonly Match[] {
-  const byFit = groupBy(scalars, ({ path }) => agreement(path, change.path));
+  const byFit = Map.groupBy(scalars, ({ path }) => agreement(path, change.path));
   for (const [fit, alike] of [...byFit].sort(([a], [b]) => b - a)) {
     const matches = alike.flatMap((each): Match | readonly [] => {
       const others = unchanged.get(searchText(each.tree)) ?? [];

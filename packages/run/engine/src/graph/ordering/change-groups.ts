@@ -7,7 +7,6 @@ import {
   moduleOf,
   modulesEqual,
 } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { State } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, ForgetVertex } from "../vertex.js";
 import { isDestroyedLate } from "./object-before.js";
@@ -57,7 +56,7 @@ export class ChangeGroups {
     const known = this.#phases.get(phase);
     if (known !== undefined) return known;
     const inPhase = this.#vertices.filter((vertex) => phaseOf(vertex, this.#state) === phase);
-    const byResource = groupBy(inPhase, ({ change }) => formatConfigResource(configResourceOf(change.address)));
+    const byResource = Map.groupBy(inPhase, ({ change }) => formatConfigResource(configResourceOf(change.address)));
     const resources = new Map<string, ResourceGroups>();
     for (const [resource, members] of byResource)
       resources.set(resource, resourceGroups(`${resource} ${phase}`, members));
@@ -68,7 +67,7 @@ export class ChangeGroups {
 
 function resourceGroups(name: string, all: readonly Member[]): ResourceGroups {
   const byModuleInstance = new Map<string, ChangeGroup>();
-  for (const [instance, members] of groupBy(all, ({ change }) => formatModuleInstance(change.address.module)))
+  for (const [instance, members] of Map.groupBy(all, ({ change }) => formatModuleInstance(change.address.module)))
     byModuleInstance.set(instance, { name: `${name} in ${instance}`, members });
   return { module: moduleOf(all[0]?.change.address.module ?? []), all: { name, members: all }, byModuleInstance };
 }

@@ -1,6 +1,6 @@
 import { configResourceOf, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
 import { type GraphDraft, reachable } from "@landform/dag";
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import { formatActionBlock } from "../../config-tree.js";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
 import { type InstanceActions, indexInstanceActions } from "../index-invocations.js";
@@ -58,7 +58,7 @@ function connectApplyActions(draft: GraphDraft<Vertex>, index: InstanceActions):
 function connectDestroyActions(draft: GraphDraft<Vertex>, index: InstanceActions): readonly OptionalEdge[] {
   const graph = draft.finish();
   const destroys = graph.vertices.filter((vertex) => vertex.kind === "destroy");
-  const byResource = groupBy(destroys, ({ change }) => formatConfigResource(configResourceOf(change.address)));
+  const byResource = Map.groupBy(destroys, ({ change }) => formatConfigResource(configResourceOf(change.address)));
   const callers = new Map<ActionBlockVertex, Vertex[]>();
   for (const vertex of destroys) {
     const { beforeDestroy = [], afterDestroy = [] } = index.get(formatAbsResourceInstance(vertex.change.address)) ?? {};

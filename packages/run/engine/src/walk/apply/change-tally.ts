@@ -1,4 +1,4 @@
-import { groupBy, hasErrors } from "@landform/diagnostics";
+import { hasErrors } from "@landform/diagnostics";
 import { formatObject, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { ProviderOperation, WorkingState } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, ForgetVertex, Vertex } from "../../graph/vertex.js";
@@ -55,7 +55,7 @@ export class ChangeTally {
       failed: [],
       skipped: [],
     };
-    for (const [change, own] of groupBy(steps, (step) => step.change)) {
+    for (const [change, own] of Map.groupBy(steps, (step) => step.change)) {
       const name = formatObject(change);
       found[this.#outcomeOf(change, own)].push(name);
       const wasDestroyed = own.some((step) => step.kind === "destroy" && this.#deleting.has(objectAt(step)));

@@ -1,5 +1,4 @@
 import { compareStrings } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import type { TimedRead } from "../../operation.js";
 import { median, sum } from "./statistics.js";
 
@@ -37,7 +36,7 @@ export function planTimings(
   elapsedMs: number,
   { limit, higherLimit = limit }: ReadLimits,
 ): PlanTimings {
-  const byType = groupBy(reads, ({ resource: { mode, type } }) => (mode === "data" ? `data.${type}` : type));
+  const byType = Map.groupBy(reads, ({ resource: { mode, type } }) => (mode === "data" ? `data.${type}` : type));
   const types = Array.from(byType, ([type, ofType]) => {
     const durations = ofType.map((read) => read.elapsedMs);
     return { type, count: ofType.length, sumMs: Math.round(sum(durations)), medianMs: Math.round(median(durations)) };

@@ -1,5 +1,5 @@
 import type { Graph } from "@landform/dag";
-import { groupBy, memoize } from "@landform/diagnostics";
+import { memoize } from "@landform/diagnostics";
 import type { Vertex } from "../../../graph/vertex.js";
 import { isOptional } from "../timetable/bounds.js";
 import type { Phase } from "../timetable/phases.js";
@@ -35,7 +35,7 @@ export function cutGraph(timetable: Timetable, phase: number): CutGraph {
 
 /** The steps that run for good in each phase. */
 export const stepsByPhase = memoize(({ steps }: Timetable) =>
-  groupBy(
+  Map.groupBy(
     steps.filter(({ role }) => role.kind !== "barrier"),
     ({ phase }) => phase,
   ),

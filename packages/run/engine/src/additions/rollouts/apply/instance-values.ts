@@ -1,6 +1,6 @@
 import type { InstanceKey, ModuleInstance } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import { addToGroup, groupBy } from "@landform/diagnostics";
+import { addToGroup } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import type { LazyValue } from "../../../evaluate/live-resource.js";
 import { objectBefore } from "../../../graph/ordering/object-before.js";
@@ -32,7 +32,7 @@ export class InstanceValues {
   constructor(vertices: readonly Vertex[], run: ApplyRun) {
     this.#run = run;
     const steps = vertices.filter((vertex) => vertex.kind === "apply").filter(isChange);
-    for (const [block, own] of groupBy(steps, ({ resource }) => resource)) this.#pending.set(block, new Set(own));
+    for (const [block, own] of Map.groupBy(steps, ({ resource }) => resource)) this.#pending.set(block, new Set(own));
   }
 
   /** Choose how the pending instances look to the next walk. */

@@ -7,7 +7,6 @@ import {
   formatResource,
   matchedSteps,
 } from "@landform/addrs";
-import { groupBy } from "@landform/diagnostics";
 import type { LifecycleRule, ResourceInstanceChange } from "@landform/plan";
 import type { State } from "@landform/state";
 import { blockNameOf } from "../../common/changed-blocks.js";
@@ -57,12 +56,12 @@ export function findFleets(
   const labelled = rules.flatMap((rule) =>
     rule.rollout === undefined ? [] : [{ rule, ...rule.rollout, members: takeMembers(rule.pattern, free) }],
   );
-  const changesByBlock = groupBy(changes, blockNameOf);
+  const changesByBlock = Map.groupBy(changes, blockNameOf);
   const isOnlyInstance = (change: ResourceInstanceChange) =>
     changesByBlock.get(blockNameOf(change))?.length === 1 &&
     (stored?.resources.get(formatAbsResource(change.address))?.instances.size ?? 0) <= 1;
   return labelled.map(({ rule, size, with: listed, members }) => {
-    const byKey = groupBy(members, ({ key }) => key);
+    const byKey = Map.groupBy(members, ({ key }) => key);
     const checks: ResourceInstanceChange[] = [];
     const ambiguous: ResourceInstanceChange[] = [];
     for (const change of free) {

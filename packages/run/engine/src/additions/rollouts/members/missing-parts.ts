@@ -1,4 +1,3 @@
-import { groupBy } from "@landform/diagnostics";
 import type { HealthRecords, Plan } from "@landform/plan";
 import { objectBefore } from "../../../graph/ordering/object-before.js";
 import type { Member, Part } from "./fleets.js";
@@ -34,7 +33,7 @@ export function findAbsences(
   const stored = members.flatMap(({ parts }) => existing(parts));
   const storedNames = new Set(stored.map(nameOf));
   const storedBlocks = blocksOf(stored);
-  const users = groupBy(
+  const users = Map.groupBy(
     members.filter(({ parts }) => existing(parts).length > 0).flatMap(({ parts }) => [...blocksOf(parts)]),
     (block) => block,
   );

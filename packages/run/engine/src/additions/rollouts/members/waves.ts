@@ -1,6 +1,5 @@
 // The promise of a rollout is kept here: no wave disturbs more members than the rule allows, whatever their health.
 
-import { groupBy } from "@landform/diagnostics";
 import { healthKinds } from "@landform/plan";
 import { type AssessedFleet, type AssessedMember, isDisturbed, isInterrupted, isServing } from "./assess-fleets.js";
 import { pendingReads } from "./fleets.js";
@@ -52,7 +51,7 @@ function cutWaves(fleet: AssessedFleet): readonly Wave[] {
   if (changesAtOnce(fleet)) return [members];
   const changesServing = members.some(needsGuard);
   if (!changesServing) return cutTogether(members, fleet.size);
-  return [...groupBy(members, rankOf).values()].flatMap((group) => {
+  return [...Map.groupBy(members, rankOf).values()].flatMap((group) => {
     if (group.some(needsGuard)) return cutTogether(group, fleet.size);
     // A member in service keeps the quorum, so the others can come back before a suspect is disturbed.
     const others = group.filter((member) => !takesTurn(member));

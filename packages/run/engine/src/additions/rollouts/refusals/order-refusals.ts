@@ -1,7 +1,7 @@
 // The plans whose apply graph cannot be walked in waves.
 
 import { formatAbsProviderConfig, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import type { Diagnostic } from "@landform/diagnostics";
 import { type ApplyVertex, formatVertex, type Vertex } from "../../../graph/vertex.js";
 import { blockNameOf } from "../../common/changed-blocks.js";
 import { isNameWait } from "../../name-waits/connect-heirs.js";
@@ -35,12 +35,14 @@ export function unlistedDependents({ steps, phases }: Timetable, fleets: readonl
       ? [{ vertex, fleet }]
       : [];
   });
-  return [...groupBy(dependents, ({ vertex }) => blockNameOf(vertex.change))].flatMap(([block, [first, ...others]]) => {
-    if (first === undefined || others.length === 0) return [];
-    const problem = `${block} depends on the members, and ${others.length + 1} of its instances would change at once.`;
-    const wayOut = `If they have the keys of the members, add "${block}" to rollout_with. Otherwise give the block its own rollout, below this one:\n\n  lifecycle "${block}" { rollout = 1 }`;
-    return [refusal(first.fleet, `${problem} ${wayOut}`, first.vertex.resource.config.range)];
-  });
+  return [...Map.groupBy(dependents, ({ vertex }) => blockNameOf(vertex.change))].flatMap(
+    ([block, [first, ...others]]) => {
+      if (first === undefined || others.length === 0) return [];
+      const problem = `${block} depends on the members, and ${others.length + 1} of its instances would change at once.`;
+      const wayOut = `If they have the keys of the members, add "${block}" to rollout_with. Otherwise give the block its own rollout, below this one:\n\n  lifecycle "${block}" { rollout = 1 }`;
+      return [refusal(first.fleet, `${problem} ${wayOut}`, first.vertex.resource.config.range)];
+    },
+  );
 }
 
 /** A member can do without the later ones of its fleet, but not without their names, or the members of a later fleet. */

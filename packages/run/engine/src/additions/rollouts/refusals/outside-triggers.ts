@@ -6,7 +6,7 @@ import {
   type InstanceKey,
   parseReference,
 } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, groupBy } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Expression, traversalsIn } from "@landform/hcl";
 import type { Plan } from "@landform/plan";
 import { declaredBlocks } from "../../../declared-blocks.js";
@@ -27,7 +27,7 @@ export function outsideTrigger(
 ): Diagnostic | undefined {
   if (!plan.changes.some(({ reason }) => reason === "replace_by_triggers")) return undefined;
   const blocks = new Map(declaredBlocks(config).map((block) => [formatConfigResource(block.address), block.config]));
-  const firing = groupBy(
+  const firing = Map.groupBy(
     plan.changes.filter(({ change }) => canTrigger(change.action, dialect)),
     ({ address }) => formatAbsResource(address),
   );

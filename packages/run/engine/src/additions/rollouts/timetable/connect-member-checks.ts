@@ -1,5 +1,4 @@
 import type { GraphDraft } from "@landform/dag";
-import { groupBy } from "@landform/diagnostics";
 import type { ApplyGraphInput } from "../../../graph/apply-graph-input.js";
 import { connectUnlessCyclic } from "../../../graph/ordering/connect-unless-cyclic.js";
 import type { Vertex } from "../../../graph/vertex.js";
@@ -10,7 +9,7 @@ import { isRead } from "./roles.js";
 /** Read a member's listed data sources after all its changes, except those that need the result. Needs all other orders. */
 export function connectMemberChecks(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
   const vertices = [...draft.vertices()].filter((vertex) => vertex.kind === "apply" || vertex.kind === "destroy");
-  const steps = groupBy(vertices, ({ change }) => change);
+  const steps = Map.groupBy(vertices, ({ change }) => change);
   const members = findFleets(plan.lifecycleRules ?? [], plan.changes, plan.previousRunState).flatMap(
     (fleet) => fleet.members,
   );
