@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import ssh2, { type AnyAuthMethod, type AuthenticationType, type Client, type ParsedKey } from "ssh2";
+import ssh2, { type Algorithms, type AnyAuthMethod, type AuthenticationType, type Client, type ParsedKey } from "ssh2";
 import type { HostKey } from "./host-key.js";
 
 /** What we show to a server, ready to be used. */
@@ -15,6 +15,13 @@ export interface Credentials {
 }
 
 type AgentMethod = Extract<AnyAuthMethod, { readonly type: "agent" }>;
+
+/** How Terraform's algorithms with SHA-1 differ from the library's. They come last, so only old servers get them. */
+const algorithms: Algorithms = {
+  kex: { prepend: [], append: ["diffie-hellman-group14-sha1"], remove: [] },
+  serverHostKey: { prepend: [], append: ["ssh-dss"], remove: [] },
+  hmac: { prepend: [], append: ["hmac-sha1-96"], remove: ["hmac-sha1-etm@openssh.com"] },
+};
 
 const keepAliveMs = 2_000;
 /** A server that says nothing for so many probes, two minutes, is taken for dead. */
@@ -50,12 +57,13 @@ export function logIn(socket: Duplex, credentials: Credentials, signal: AbortSig
         if (offered === null) credentials.prepare?.(client);
         return attempts.next(offered);
       },
+      algorithms,
       readyTimeout: 0,
       keepaliveInterval: keepAliveMs,
       keepaliveCountMax: keepAliveProbes,
       ...(agent !== undefined && { agent }),
       ...(hostKey !== undefined && {
-        algorithms: { serverHostKey: hostKey.algorithms },
+        algorithms: { ...algorithms, serverHostKey: hostKey.algorithms },
         hostVerifier: (shown: Buffer) => {
           isOtherHost = !shown.equals(hostKey.bytes);
           return !isOtherHost;

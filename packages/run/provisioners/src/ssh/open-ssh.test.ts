@@ -22,11 +22,15 @@ async function portOf(server: Pick<Server, "listen" | "address" | "close">): Pro
 }
 
 /** A server that takes a password in one of the two ways, and runs commands here. */
-async function passwordServer(method: "password" | "keyboard-interactive"): Promise<number> {
+async function passwordServer(
+  method: "password" | "keyboard-interactive",
+  algorithms = {},
+  modulusLength = 2048,
+): Promise<number> {
   // One in some hundred keys that ssh2 makes is one that it cannot read.
-  const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  const { privateKey } = generateKeyPairSync("rsa", { modulusLength });
   const hostKey = privateKey.export({ type: "pkcs1", format: "pem" });
-  const server = new ssh2.Server({ hostKeys: [hostKey] }, (client) => {
+  const server = new ssh2.Server({ hostKeys: [hostKey], algorithms }, (client) => {
     client.on("error", () => {});
     client.on("authentication", (attempt) => {
       if (attempt.method === "password" && attempt.method === method && attempt.password === "secret") attempt.accept();
@@ -182,4 +186,22 @@ describe("createConnector", () => {
     expect(await outputOf("echo in", settings(port, { proxy: through }))).toBe("in\n");
     expect(heard).toEqual(["05020002", "01026d65027077"]);
   });
+});
+
+// The results are those of Terraform 1.11.4 and 1.15.5.
+it.each([
+  [{ serverHostKey: ["rsa-sha2-256"] }, true],
+  [{ serverHostKey: ["ssh-rsa"] }, true],
+  [{ kex: ["diffie-hellman-group14-sha1"] }, true],
+  [{ kex: ["diffie-hellman-group1-sha1"] }, false],
+  [{ cipher: ["aes128-cbc"] }, false],
+  [{ cipher: ["3des-cbc"] }, false],
+  [{ cipher: ["aes128-ctr"], hmac: ["hmac-sha1"] }, true],
+  [{ cipher: ["aes128-ctr"], hmac: ["hmac-sha1-96"] }, true],
+  [{ cipher: ["aes128-ctr"], hmac: ["hmac-sha1-etm@openssh.com"] }, false],
+  [{ cipher: ["aes128-ctr"], hmac: ["hmac-md5"] }, false],
+])("logs in to a server with a key of 1,024 bits and only %j: %s", async (algorithms, isAccepted) => {
+  const port = await passwordServer("password", algorithms, 1024);
+  const output = await outputOf("echo in", settings(port)).catch((error) => error.message);
+  expect(output).toMatch(isAccepted ? /^in\s*$/ : /handshake failed/i);
 });
