@@ -6,7 +6,7 @@ const fs = require("node:fs");
 const path = require("node:path");
 const { inspect, promisify } = require("node:util");
 const vm = require("node:vm");
-const { gainsFromTuning, tuneV8For, withDefaultFlags } = require("./v8-flags.js");
+const { gainsFromTuning, tuneV8, withDefaultFlags } = require("./v8-flags.js");
 
 /** Modules that are slow to load and that few commands use. They load when one of their members is first read. */
 const lazyModules = new Set([
@@ -47,7 +47,7 @@ function runCommandLine(bundles, openCodeCache) {
   const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]{0,19}$/.test(word)) ?? "help";
   const codeCache = openCodeCache(process.argv.includes("-all") ? `${command}-all` : command);
   const { load, scripts } = createBundleLoader(bundles, codeCache);
-  if (gainsFromTuning(command, process.argv)) tuneV8For(command, process.argv);
+  if (gainsFromTuning(command, process.argv)) tuneV8();
   load("main.cjs")
     .main(process.argv, process.env)
     .then((code) => {

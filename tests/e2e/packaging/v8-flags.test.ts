@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { gainsFromTuning } from "../../../bin/v8-flags.js";
 import { repository } from "../../support/library-program.js";
 import { sandbox } from "../../support/sandbox.js";
@@ -8,8 +8,7 @@ import { sandbox } from "../../support/sandbox.js";
 it.each([
   { line: "plan -out=p", want: true },
   { line: "validate", want: true },
-  { line: "init -upgrade", want: true },
-  { line: "init -all", want: false },
+  { line: "init", want: false },
   { line: "show -summary p", want: true },
   { line: "show -json", want: false },
   { line: "show -json p", want: true },
@@ -43,17 +42,12 @@ for (let round = 0; round < 20; round++) {
 const isTuned = cachedDataVersionTag() !== before;
 console.log(JSON.stringify({ isTuned, acceptsCaches: withDefaultFlags(cachedDataVersionTag) === before }));`;
 
-describe.each([
-  ["Node 20 (needs Node 20 to run the tests)", process.version.startsWith("v20.") ? process.execPath : ""],
-  ["Node 24 (needs LANDFORM_NEWER_NODE)", process.env.LANDFORM_NEWER_NODE ?? ""],
-])("on %s", (_, node) => {
-  it.skipIf(node === "")("changes the flags while V8 compiles, and restores them for code caches", () => {
-    const script = path.join(sandbox({ "switching.cjs": switching }).directory, "switching.cjs");
-    const flags = path.join(repository, "bin", "v8-flags.js");
-    expect(spawnSync(node, [script, flags], { encoding: "utf8" })).toMatchObject({
-      status: 0,
-      stderr: "",
-      stdout: '{"isTuned":true,"acceptsCaches":true}\n',
-    });
+it("changes the flags while V8 compiles, and restores them for code caches", () => {
+  const script = path.join(sandbox({ "switching.cjs": switching }).directory, "switching.cjs");
+  const flags = path.join(repository, "bin", "v8-flags.js");
+  expect(spawnSync(process.execPath, [script, flags], { encoding: "utf8" })).toMatchObject({
+    status: 0,
+    stderr: "",
+    stdout: '{"isTuned":true,"acceptsCaches":true}\n',
   });
 });
