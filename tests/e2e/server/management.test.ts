@@ -345,9 +345,8 @@ resource "terraform_data" "x" {
     const raced = await Promise.allSettled([add(a, "RACE"), add(b, "RACE")]);
     expect(raced.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
 
-    const workspace = await server.workspace({ "terraform-version": "1.9.8" }, "global");
-    server.sql(`UPDATE variable_sets SET is_global = true, has_priority = false WHERE id IN ('${c}', '${first}');
-      UPDATE workspaces SET pins_release = false WHERE id = '${workspace.id}'`);
+    const workspace = await server.workspace({ "terraform-version": "1.9.8", dialect: "tofu" }, "global");
+    server.sql(`UPDATE variable_sets SET is_global = true, has_priority = false WHERE id IN ('${c}', '${first}')`);
     await patch(c, { name: "set2b", global: true });
     await patch(`${c}/relationships/vars/${copy}`, { key: "K", value: "new" });
     const run = await server.startRun(workspace, "", { "plan-only": true });

@@ -46,6 +46,12 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     return texts.filter((text) => plan.includes(text));
   }
 
+  /** Leave the workspace's secrets to the next start, as the migrations do. */
+  function leaveToUpgrade({ id }): void {
+    server.sql(`DELETE FROM known_secrets WHERE workspace_id = '${id}'; INSERT INTO secret_backlog VALUES ('${id}');
+      INSERT INTO settings VALUES ('pending backfill', '')`);
+  }
+
   async function restart(): Promise<void> {
     await server.stop();
     await server.start();
@@ -138,9 +144,8 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     expect(await shownInPlan(reader, ["Key-old-1x", "Password-old-2x", "eu-west-1"])).toEqual(["eu-west-1"]);
 
     // As after an upgrade, when the output was rotated before it.
-    server.sql(
-      `DELETE FROM known_secrets WHERE workspace_id = '${reader.id}'; INSERT INTO secret_backlog VALUES ('${reader.id}')`,
-    );
+    leaveToUpgrade(reader);
+    await restart();
     expect(await shownInPlan(reader, ["Key-old-1x", "zone-17b"])).toEqual(["zone-17b"]);
   });
 
@@ -206,9 +211,7 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     await server.apply(upgraded, 'output "a" { value = "Located-1x" }');
     await storeState(server, upgraded, { ...(await server.state(upgraded)), serial: ++serial });
     await server.api("DELETE", located);
-    server.sql(
-      `DELETE FROM known_secrets WHERE workspace_id = '${upgraded.id}'; INSERT INTO secret_backlog VALUES ('${upgraded.id}')`,
-    );
+    leaveToUpgrade(upgraded);
     expect(await page(upgraded, "outputs")).toContain("Located-1x");
 
     const path = await addSecret(`/workspaces/${expiring.id}/vars`, "a", "Expired-1x");

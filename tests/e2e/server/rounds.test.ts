@@ -224,6 +224,23 @@ resource "terraform_data" "rule" { for_each = toset([terraform_data.route.id]) }
     });
   });
 
+  it("lets no landform before 0.6 start or approve a run, but lets it read and discard one", async () => {
+    const workspace = await server.workspace();
+    const id = await server.startRun(workspace, main, { rounds: true });
+    await server.settled(id);
+    const send = (release: string, method: string, route: string, body?: unknown) => {
+      const headers = { "User-Agent": `landform/${release} (compatible; OpenTofu/1.12.6)` };
+      return server.send(method, `/api/v2${route}`, { body, headers, token: server.token });
+    };
+    const plan = resource({ "plan-only": true }, { workspace: workspace.id });
+    const refusal = { status: 422, text: expect.stringContaining("Upgrade landform") };
+    expect(await send("0.4.0", "POST", "/runs", plan)).toMatchObject(refusal);
+    expect(await send("0.5.1", "POST", `/runs/${id}/actions/apply`)).toMatchObject(refusal);
+    for (const release of ["0.6.0", "0.11.0"]) expect((await send(release, "POST", "/runs", plan)).status).toBe(201);
+    expect((await send("0.5.1", "GET", `/runs/${id}`)).status).toBe(200);
+    expect((await send("0.5.1", "POST", `/runs/${id}/actions/discard`)).status).toBe(202);
+  });
+
   it.skipIf(!haveTerraform)(
     "fails Terraform before it changes anything (needs terraform)",
     async ({ onTestFinished }) => {

@@ -12,7 +12,6 @@ import { type Log, SetupError } from "./errors.js";
 import { expireJobs } from "./pools/expire-jobs.js";
 import { followPoolChanges } from "./pools/follow-pool-changes.js";
 import { JobOffers } from "./pools/job-offers.js";
-import { learnAllOldSecrets } from "./runs/secrets/learn-old-secrets.js";
 import type { SingleSignOnSettings } from "./sso/identity-provider.js";
 import { type MailServer, publishMailServer } from "./store/mail-server.js";
 import { publishSetting } from "./store/settings.js";
@@ -61,7 +60,6 @@ const stopGraceMs = 5000;
 export async function serve(database: Database, settings: ServerSettings, log: Log): Promise<RunningServer> {
   const warning = await restoreDetectionWarning(database.query);
   if (warning !== undefined) log(warning);
-  await learnAllOldSecrets(database, log);
   const { host, port, tls } = settings;
   const server = createListener(tls);
   // Proxies keep idle connections for up to 900 seconds (Cloudflare), and do not repeat a request that meets a closing one.

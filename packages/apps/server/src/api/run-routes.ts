@@ -20,7 +20,7 @@ import { listRuns, type Run, type RunFilter, runOperations, unfinishedRuns } fro
 import { workspaceForUpdate } from "../store/workspaces.js";
 import { newestCommit } from "../vcs/connect-workspace.js";
 import { readDocument } from "./read-document.js";
-import { isCommandWithoutRounds } from "./round-clients.js";
+import { isCommandWithoutRounds, refuseOutdatedClient } from "./round-clients.js";
 import { inRequestedWorkspace, runRequestOf } from "./run-request.js";
 import { phaseResource, runResource, runResources } from "./run-resources.js";
 import { send, sendList, sendNothing, sendPage } from "./send.js";
@@ -39,6 +39,7 @@ const filters = "filter[status]&filter[source]&filter[operation]&search[user]&se
 
 export const runRoutes: readonly Route[] = [
   route("POST /runs", "plan", inRequestedWorkspace, async (request) => {
+    refuseOutdatedClient(request.http.req);
     const runRequest = await runRequestOf(request);
     const run = await request.database.transaction((transaction) =>
       request.given["include-readers"]
@@ -112,6 +113,7 @@ export const runRoutes: readonly Route[] = [
   ...decisions.map((decision) =>
     route(`POST /runs/:run/actions/${decision}`, "plan", inRun, async (request) => {
       const { comment, attempt: seenAttempt, prompted } = await readDocument(request, decisionDocument);
+      if (decision === "apply") refuseOutdatedClient(request.http.req);
       // Another client may have saved the plan.
       if (decision === "apply" && request.run.options.round?.remainder && isCommandWithoutRounds(request.http.req))
         throw new RequestError(422, `${roundsRefusal.summary}. ${roundsRefusal.detail}`);

@@ -40,7 +40,7 @@ export function settingsOf(
   const isChecked = given["assessments-enabled"];
   const switchedInterval =
     isChecked === true ? before?.driftIntervalSeconds || dailyDriftSeconds : isChecked === false ? 0 : undefined;
-  const { operations, "setting-overwrites": overwrites, "terraform-version": terraformVersion } = given;
+  const { operations, "setting-overwrites": overwrites } = given;
   const switched = operations === undefined ? undefined : operations ? "remote" : "local";
   const leavesPool = given["agent-pool-id"] === "" && before?.executionMode === "agent";
   const mode = given["execution-mode"] ?? (given["agent-pool-id"] ? "agent" : leavesPool ? "remote" : switched);
@@ -49,7 +49,6 @@ export function settingsOf(
     ...storedSettings(given, before),
     executionMode: mode,
     inheritsExecutionMode: hasOwnMode === undefined ? undefined : !hasOwnMode,
-    pinsRelease: terraformVersion === undefined ? undefined : true,
     driftIntervalSeconds: given["drift-interval-seconds"] ?? switchedInterval,
   };
 }

@@ -1,6 +1,6 @@
 /**
  * The texts that were sensitive in a workspace: see store/known-secrets.ts. A migration has no keys, so it lists the
- * workspaces whose texts `learnOldSecrets` must collect before a server serves.
+ * workspaces whose texts `backfill` must collect.
  */
 export const migration15: string = `
   CREATE TABLE known_secrets (

@@ -14,6 +14,7 @@ import { migration13 } from "./migration-13.js";
 import { migration14 } from "./migration-14.js";
 import { migration15 } from "./migration-15.js";
 import { migration16 } from "./migration-16.js";
+import { migration17 } from "./migration-17.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -36,4 +37,5 @@ export const migrations: readonly string[] = [
   migration14,
   migration15,
   migration16,
+  migration17,
 ];

@@ -3,13 +3,14 @@ import process from "node:process";
 import { DBOS, DBOSClient } from "@dbos-inc/dbos-sdk";
 import { messageOf } from "@landform/diagnostics";
 import pg from "pg";
+import { backfill } from "../backfill/backfill.js";
 import { type Log, SetupError } from "../errors.js";
 import { Keyring } from "../security/keyring.js";
 import { Connector } from "./connector.js";
-import { Database } from "./database.js";
+import { Database, type Store } from "./database.js";
 import { parseDatabaseUrl } from "./database-url.js";
 import { migrations } from "./migrations.js";
-import { connectQueries, type Queries } from "./queries.js";
+import { connectQueries } from "./queries.js";
 import { application, dbosLogger } from "./workflows.js";
 
 export interface DatabaseSettings {
@@ -23,7 +24,7 @@ const migrationLock = 0x6c616e64;
 const longestMigrationSeconds = 24 * 3600;
 
 /**
- * Connect, bring the schema up to date, and check the keys. Throws a `SetupError` if any of that fails.
+ * Connect, bring the schema and the rows up to date, and check the keys. Throws a `SetupError` if any of that fails.
  * DBOS reports its own migrations to the global `console`.
  */
 export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log: Log): Promise<Database> {
@@ -41,8 +42,7 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
     workflows: connector.createPool({ max: 2 }),
   };
   try {
-    await migrate(connector, log);
-    await checkKeys(connectQueries(pools.main), keys);
+    await migrate(connector, { keys, query: connectQueries(pools.main) }, log);
     const workflows = await DBOSClient.create({
       systemDatabaseUrl: connector.url,
       systemDatabasePool: pools.workflows,
@@ -70,7 +70,7 @@ function createPool(connector: Connector, { ids: [keyId = ""] }: Keyring, max: n
 }
 
 /** Processes that start together take turns. */
-async function migrate(connector: Connector, log: Log): Promise<void> {
+async function migrate(connector: Connector, store: Store, log: Log): Promise<void> {
   const client = await connector.createPool({ max: 1 }, longestMigrationSeconds).connect();
   // A migration reports with RAISE WARNING, whose code this is.
   client.on("notice", ({ code, message = "" }) => {
@@ -90,6 +90,9 @@ async function migrate(connector: Connector, log: Log): Promise<void> {
     // DBOS uses a connection of its own, which nothing watches. A failover silences ours too.
     const broken = once(client, "error").then(([error]) => Promise.reject(error));
     await Promise.race([DBOS.migrate(connector.url), broken]);
+    // With a key missing, the backfill would take intact values for damaged ones.
+    await checkKeys(store);
+    await backfill(store, log);
   } finally {
     // Closing the connection releases the lock, and rolls back a failed migration.
     client.release(true);
@@ -103,7 +106,7 @@ async function lockForMigration(client: pg.PoolClient): Promise<void> {
 }
 
 /** Data may be encrypted with any key that has been the first one. */
-async function checkKeys(query: Queries, { ids }: Keyring): Promise<void> {
+async function checkKeys({ query, keys: { ids } }: Store): Promise<void> {
   const used = await query.selectFrom("usedKeys").select("id").execute();
   if (used.some(({ id }) => !ids.includes(id))) {
     const detail =

@@ -32,8 +32,6 @@ export function hasRestoreHold(organization: string): AliasableExpression<boolea
 
 export async function findRestoreHold({ query }: Store): Promise<RestoreHold | undefined> {
   const row = await query.selectFrom("settings").select("value").where("name", "=", name).executeTakeFirst();
-  // Release 0.6 stored no details.
-  if (row?.value === "") return { time: 0, cause: "The database had a failover or a restore." };
   return row && storedHold.parse(JSON.parse(row.value));
 }
 

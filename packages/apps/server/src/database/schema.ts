@@ -228,7 +228,7 @@ export interface InputSource extends Pick<OutputDigests, "digests"> {
   readonly workspaceId: string;
   /** The outputs that the code uses. Null if it may use any. */
   readonly used: readonly string[] | null;
-  /** An earlier release has applied the workspace last, so these are the outputs from before their first change since. */
+  /** No apply has recorded what the workspace reads, so these are the outputs from before their first change since. */
   readonly isAssumed?: boolean;
 }
 

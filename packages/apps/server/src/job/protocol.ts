@@ -87,9 +87,6 @@ export interface Task {
   readonly keepsPlan: boolean;
   /** The files come from a commit, or the run is in a group. So a pull request or another workspace may need the result. */
   readonly keepsReview: boolean;
-  /** Only a worker of 0.10 reads these two. Without them it stores no `sources`, and a larger `json`. */
-  readonly sharesTexts?: true;
-  readonly keepsSources?: true;
   /** With `organization`, it says which data sources read a workspace of this server. */
   readonly host: string;
   readonly organization: string;

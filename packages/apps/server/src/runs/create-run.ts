@@ -8,7 +8,7 @@ import type { RunOptions } from "../job/protocol.js";
 import { type Configuration, setTrust } from "../store/configurations.js";
 import { findRun, insertRun, type Run, type RunVariables } from "../store/runs.js";
 import { toolOfState } from "../store/state-file.js";
-import { readWriterExcerpt } from "../store/state-versions.js";
+import { findStateVersion } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { yieldTo } from "./approved/yield-to-newer.js";
@@ -93,8 +93,8 @@ async function dialectOptions(
   workspace: Workspace,
   asked: RunOptions,
 ): Promise<Pick<RunOptions, "dialect" | "isDialectFallback" | "isToolOpen" | "mayChangeTool" | "release">> {
-  const { dialect, terraformVersion, pinsRelease } = workspace;
-  const isPinned = dialect === "auto" && pinsRelease && terraformVersion !== "latest";
+  const { dialect, terraformVersion } = workspace;
+  const isPinned = dialect === "auto" && terraformVersion !== "latest";
   const release = asked.release ?? (isPinned ? terraformVersion : undefined);
   if (release !== undefined && !pinnedDialect("terraform", release) && !pinnedDialect("tofu", release)) {
     const known = "landform behaves like Terraform 1.0 to 1.17 and OpenTofu 1.6 to 1.13";
@@ -118,6 +118,7 @@ async function fallbackDialect(
   applied: RunOptions | undefined,
   ofClient: DialectName | undefined,
 ): Promise<DialectName | undefined> {
-  const last = applied?.dialect ?? toolOfState(await readWriterExcerpt(store, stateVersionId)) ?? ofClient;
+  const last =
+    applied?.dialect ?? toolOfState((await findStateVersion(store, stateVersionId))?.writerExcerpt) ?? ofClient;
   return ofClient && last && dialectNamed(ofClient)?.name === dialectNamed(last)?.name ? ofClient : last;
 }

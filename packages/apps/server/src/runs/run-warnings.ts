@@ -15,11 +15,10 @@ export async function runWarnings(store: Store, workspace: Workspace, options: R
 }
 
 function unusedVersion({ dialect, terraformVersion }: Workspace, { release }: RunOptions): readonly string[] {
-  if (release !== undefined || terraformVersion === "latest") return [];
-  const unused = `This run does not follow the workspace's terraform-version, ${terraformVersion},`;
   const named = dialectNamed(dialect);
-  if (named === undefined)
-    return [`${unused} because an earlier release stored it without effect. Set it again, or to "latest".`];
+  if (release !== undefined || terraformVersion === "latest" || named === undefined) return [];
   if (pinnedDialect(named.name, terraformVersion) === nameOfDialect(named)) return [];
-  return [`${unused} because its dialect is ${dialect}. Set the dialect to "auto", or the version to "latest".`];
+  return [
+    `This run does not follow the workspace's terraform-version, ${terraformVersion}, because its dialect is ${dialect}. Set the dialect to "auto", or the version to "latest".`,
+  ];
 }

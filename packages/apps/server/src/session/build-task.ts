@@ -73,8 +73,6 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
     options: withArguments(claim, planArguments),
     cliArguments: action === "plan" ? planArguments : readCliArguments(env, "apply"),
     problems: refused.length > 0 ? refused : problems,
-    sharesTexts: true,
-    keepsSources: true,
     identities,
     outputFormat: isStructured ? "json" : "text",
     variables,

@@ -25,7 +25,7 @@ export interface Configuration {
   /** The name of a token. Null for a commit, and for an old upload that the audit log lacks. */
   readonly uploadedBy: string | null;
   readonly trust: Trust;
-  /** See `digestArchive`. Null for a commit, and for an upload to an earlier release until it is first compared. */
+  /** See `digestArchive`. Null for a commit, and for an upload whose files were deleted before release 0.9. */
   readonly filesDigest: string | null;
   /** For a commit, when it has reached the workspace. */
   readonly createdAt: Date;
@@ -203,10 +203,6 @@ export async function saveArchive(
   if (saved === undefined)
     throw new RequestError(409, `${id} has been uploaded already. Create another configuration version.`);
   return saved;
-}
-
-export async function saveFilesDigest({ query }: Store, id: string, filesDigest: string): Promise<void> {
-  await query.updateTable("configurations").set({ filesDigest }).where("id", "=", id).execute();
 }
 
 export async function readArchive(store: Store, id: string): Promise<Buffer | undefined> {

@@ -1,9 +1,6 @@
 import { sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
-import { parseJson } from "./state-file.js";
-import { summarizeState } from "./state-summary.js";
-import { readState } from "./state-versions.js";
 import { selectWorkspaces, type Workspace } from "./workspaces.js";
 
 /** The workspaces that the data sources in the state of `dependent` name. */
@@ -96,7 +93,7 @@ function namesWithin(organization: string, readWorkspaces: readonly string[] | n
 
 /**
  * The dependencies whose source has changed its outputs since the dependent workspace's last complete run. This estimate is
- * only for a workspace whose inputs are not recorded, because an earlier release has applied it last.
+ * only for a workspace whose inputs are not recorded, such as one whose state was pushed or applied only in part.
  */
 export async function outdatedDependencies(
   { query }: Store,
@@ -142,23 +139,4 @@ export function workspacesNamed(
     .where("organization", "=", organization)
     .where((eb) => eb(eb.fn<string>("lower", ["name"]), "=", anyOf(names)))
     .execute();
-}
-
-/** An earlier release stored states without their summaries. A migration cannot add them, because it has no keys. */
-export async function summarizeOldStates(store: Store): Promise<void> {
-  const pending = await store.query
-    .selectFrom("workspaces")
-    .select(["id", "stateVersionId"])
-    .where("readWorkspaces", "is", null)
-    .where("stateVersionId", "is not", null)
-    .execute();
-  for (const { id, stateVersionId } of pending) {
-    const content = await readState(store, stateVersionId);
-    await store.query
-      .updateTable("workspaces")
-      .set(summarizeState(content && parseJson(content)))
-      .where("id", "=", id)
-      .where("stateVersionId", "=", stateVersionId)
-      .execute();
-  }
 }

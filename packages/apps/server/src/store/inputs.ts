@@ -11,7 +11,7 @@ import { readState } from "./state-versions.js";
 
 export type Digests = OutputDigests["digests"];
 
-/** By the ID of each workspace or run. One that an earlier release has applied or planned has no entry. */
+/** By the ID of each workspace or run. A workspace has no entry until a complete apply has recorded one. */
 export async function findInputs(
   { query }: Store,
   table: "workspaces" | "runs",

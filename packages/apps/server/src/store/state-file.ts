@@ -49,8 +49,8 @@ export function outputsOfState(content: Buffer): Readonly<Record<string, StateOu
 }
 
 /** The tool whose registry a state's providers come from, if they come from either. */
-export function toolOfState(content: Buffer | undefined): "terraform" | "tofu" | undefined {
-  const comesFrom = (host: string): boolean => content?.includes(`provider[\\"${host}/`) ?? false;
+export function toolOfState(writerExcerpt: string | null | undefined): "terraform" | "tofu" | undefined {
+  const comesFrom = (host: string): boolean => writerExcerpt?.includes(`provider[\\"${host}/`) ?? false;
   if (comesFrom("registry.opentofu.org")) return "tofu";
   return comesFrom("registry.terraform.io") ? "terraform" : undefined;
 }

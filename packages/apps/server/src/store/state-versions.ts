@@ -23,7 +23,7 @@ export interface StateVersion {
   readonly restoredFrom: string | null;
   /** See secret-spans.ts. */
   readonly secretSpans: readonly number[];
-  /** Null if an earlier release has stored the version. */
+  /** As much of the state as shows which tool has written it. A version that is not current may lack it. */
   readonly writerExcerpt: string | null;
   readonly createdBy: string;
   readonly createdAt: Date;
@@ -93,12 +93,6 @@ export function versionBefore(store: Store, { id, workspaceId }: StateVersion): 
 export async function readState(store: Store, id: string | null): Promise<Buffer | undefined> {
   const row = await store.query.selectFrom("stateVersions").select("content").where("id", "=", id).executeTakeFirst();
   return row?.content ? store.keys.open(`state ${id}`, row.content) : undefined;
-}
-
-/** As much of a state as shows which tool has written it. */
-export async function readWriterExcerpt(store: Store, id: string | null): Promise<Buffer | undefined> {
-  const { writerExcerpt } = (await findStateVersion(store, id)) ?? {};
-  return writerExcerpt ? Buffer.from(writerExcerpt) : readState(store, id);
 }
 
 export async function sealState(

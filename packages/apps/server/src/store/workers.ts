@@ -1,3 +1,4 @@
+import type { NotNull } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
 import { now, secondsAgo } from "../database/expressions.js";
 import type { PoolToken } from "./pool-tokens.js";
@@ -10,8 +11,7 @@ export const silenceSeconds = 120;
 export interface Worker {
   readonly id: string;
   readonly poolId: string | null;
-  /** Null for a release that did not record it. */
-  readonly version: string | null;
+  readonly version: string;
   /** Null if it has the database. */
   readonly tokenId: string | null;
   readonly seenAt: Date;
@@ -42,12 +42,14 @@ export async function removeTokenWorker(store: Store, id: string, token: PoolTok
   await store.query.deleteFrom("workers").where("id", "=", id).where("tokenId", "=", token.id).execute();
 }
 
+/** Each has a version, which only `declareDead` omits. */
 export function runningWorkers(store: Store, poolId: string): Promise<readonly Worker[]> {
   return selectWorkers(store, { isDead: false })
     .select(["poolId", "version", "tokenId", "seenAt"])
     .where("poolId", "=", poolId)
     .where("seenAt", ">", secondsAgo(silenceSeconds))
     .orderBy("id")
+    .$narrowType<{ version: NotNull }>()
     .execute();
 }
 

@@ -29,10 +29,8 @@ export interface WorkspaceSettings {
   /** For runs whose request does not say. The command lines always do. */
   readonly autoApply: boolean;
   readonly workingDirectory: string;
-  /** `latest`, a release or a constraint. Clients compare their version with it before they edit the state. */
+  /** `latest`, a release or a constraint. Runs behave like it, and clients compare their version with it before they edit the state. */
   readonly terraformVersion: string;
-  /** Runs behave like `terraformVersion`. False only if an earlier release of the server stored it, which did not. */
-  readonly pinsRelease: boolean;
   /** `auto`: the product of the last apply, in the release of the client that starts a run. */
   readonly dialect: DialectName | "auto";
   /** Runs of other workspaces in the organization may read the state. */
@@ -136,7 +134,6 @@ const selected = [
   "dialect",
   "sharesState",
   "sharesStateInProject",
-  "pinsRelease",
   "tags",
   "tagNames",
   "notes",

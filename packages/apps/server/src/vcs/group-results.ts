@@ -12,15 +12,12 @@ import type { WorkspaceResult } from "./workspace-results.js";
 export class CommitGroups {
   readonly #groups: readonly LoadedGroup[];
   readonly #members: ReadonlyMap<string, Progress>;
-  /** Releases up to 0.9 did not record `hasOwnChanges` for a pull request. */
-  readonly #knowsOwnChanges: boolean;
 
   constructor(groups: readonly LoadedGroup[]) {
     this.#groups = groups;
     this.#members = new Map(
       groups.flatMap(({ members }) => members.map((each) => [each.member.workspaceId, each] as const)),
     );
-    this.#knowsOwnChanges = [...this.#members.values()].some(({ member }) => member.hasOwnChanges);
   }
 
   static async load(store: Store, groups: readonly RunGroup[]): Promise<CommitGroups> {
@@ -42,7 +39,7 @@ export class CommitGroups {
     if (member.outcome === null) {
       const run = progress.kind === "failed" ? (newest ?? own) : own;
       const preview = run === undefined ? progress.planned : undefined;
-      const isOnlyDependent = this.#knowsOwnChanges ? !member.hasOwnChanges : !member.isRequired;
+      const isOnlyDependent = !member.hasOwnChanges;
       return [{ workspace, upstreamIds, isOnlyDependent, ...(run && { run }), ...(preview && { preview }) }];
     }
     if (member.outcome === "unchanged" || (member.outcome === "held" && !member.isRequired)) return [];

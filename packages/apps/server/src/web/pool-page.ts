@@ -56,7 +56,7 @@ async function workerTable({ database, pool, token }: PoolPageRequest): Promise<
     const own = jobs.filter(({ workerId }) => workerId === id);
     return [
       html`<span class="name">${id}</span>`,
-      version ?? "Unknown",
+      version,
       tokenId === null ? "The database" : "A token",
       own.length > 0 ? own.map(showJob) : html`<span class="muted">Idle</span>`,
       ago(seenAt),

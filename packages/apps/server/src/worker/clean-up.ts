@@ -4,7 +4,6 @@ import { anyOf, secondsAgo } from "../database/expressions.js";
 import type { Log } from "../errors.js";
 import { forgetUnusedSecrets } from "../runs/secrets/forget-secrets.js";
 import { archiveUnused } from "../store/configurations.js";
-import { summarizeOldStates } from "../store/dependencies.js";
 import { expiredRuns } from "../store/expired-runs.js";
 import { isOfDeclinedPlan } from "../store/history.js";
 import { deleteEmptyGroups } from "../store/run-groups.js";
@@ -17,7 +16,6 @@ export async function cleanUp(database: Database, log?: Log): Promise<void> {
   const { query } = database;
   await deleteExpired(database, log);
   await deleteEmptyGroups(database);
-  await summarizeOldStates(database);
   await archiveUnused(database)
     .where("createdAt", "<", secondsAgo(7 * daySeconds))
     .where(({ not }) => not(isOfDeclinedPlan))

@@ -6,14 +6,7 @@ import { findLink } from "../../store/repository-links.js";
 import { findRun, saveRunVariables } from "../../store/runs.js";
 import type { Workspace } from "../../store/workspaces.js";
 import type { RunChange } from "../change-run.js";
-import {
-  areSameInputs,
-  haveSameFiles,
-  inputsOfRun,
-  type RunInputs,
-  standingInputs,
-  withFilesDigest,
-} from "./standing-inputs.js";
+import { areSameInputs, haveSameFiles, inputsOfRun, type RunInputs, standingInputs } from "./standing-inputs.js";
 
 /**
  * The inputs of a run that a trigger, a group or a button starts. `newest` is the newest commit or upload, which a workspace
@@ -43,7 +36,7 @@ export async function followedInputs(
 
 /** The API's default: the newest upload. If the workspace stands on its files, its `-var` values come with it. */
 export async function newestInputs(store: Store, workspace: Workspace): Promise<RunInputs> {
-  const configuration = await withFilesDigest(store, await newestConfiguration(store, workspace));
+  const configuration = await newestConfiguration(store, workspace);
   const standing = await standingInputs(store, workspace);
   const isStanding = standing !== undefined && haveSameFiles(configuration, standing.configuration);
   return { configuration, variables: isStanding ? standing.variables : [] };

@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { digestArchive } from "../../archive/digest-archive.js";
-import { ArchiveError } from "../../archive/read-archive.js";
 import type { Store } from "../../database/database.js";
-import { type Configuration, findConfiguration, readArchive, saveFilesDigest } from "../../store/configurations.js";
+import { type Configuration, findConfiguration } from "../../store/configurations.js";
 import { appliesSince } from "../../store/last-applies.js";
 import { findRun, type Run, type RunVariables, readRunVariables } from "../../store/runs.js";
 import type { Workspace } from "../../store/workspaces.js";
@@ -39,26 +37,7 @@ export async function inputsOfRun(
   { id, configurationId }: Pick<Run, "id" | "configurationId">,
 ): Promise<RunInputs | undefined> {
   const configuration = await findConfiguration(store, configurationId);
-  return (
-    configuration && {
-      configuration: await withFilesDigest(store, configuration),
-      variables: await readRunVariables(store, id),
-    }
-  );
-}
-
-/** Add the digest that an upload to an earlier release lacks, if its files still exist. */
-export async function withFilesDigest(store: Store, configuration: Configuration): Promise<Configuration> {
-  const { id, ingress, filesDigest: known } = configuration;
-  const archive = ingress === null && known === null ? await readArchive(store, id) : undefined;
-  if (archive === undefined) return configuration;
-  const filesDigest = await digestArchive(archive).catch((error: unknown) => {
-    // The limits have changed since the upload, which is then equal only to itself.
-    if (error instanceof ArchiveError) return id;
-    throw error;
-  });
-  await saveFilesDigest(store, id, filesDigest);
-  return { ...configuration, filesDigest };
+  return configuration && { configuration, variables: await readRunVariables(store, id) };
 }
 
 export function areSameInputs(one: RunInputs, other: RunInputs | undefined): boolean {

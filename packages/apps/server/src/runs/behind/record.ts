@@ -86,13 +86,12 @@ export async function recordOutputs(
   // These locks order the comparison with the end of a run in a dependent workspace, so that neither misses the other.
   await lockWorkspaces(transaction, ids);
   const inputs = await findInputs(transaction, "workspaces", ids);
-  // An earlier release recorded no inputs. Assume that a workspace which it has applied uses all of the previous outputs.
+  // Only a complete apply records its inputs. After any other, assume that the workspace uses all of the previous outputs.
   for (const dependent of dependents) {
     const known = inputs.get(dependent.id);
     const isRecorded = known?.some(({ workspaceId }) => workspaceId === source.id);
-    const isFromEarlierRelease = known === undefined || known.some(({ isAssumed }) => isAssumed);
-    if (isRecorded || !isFromEarlierRelease || dependent.appliedRunId === null || !isSharedWithRuns(source, dependent))
-      continue;
+    const lacksRecord = known === undefined || known.some(({ isAssumed }) => isAssumed);
+    if (isRecorded || !lacksRecord || dependent.appliedRunId === null || !isSharedWithRuns(source, dependent)) continue;
     const assumed = { workspaceId: source.id, used: null, digests: before, isAssumed: true };
     await saveInputs(transaction, "workspaces", dependent.id, [...(known ?? []), assumed]);
   }

@@ -7,7 +7,6 @@ import { findWorkspace, type Workspace } from "../../store/workspaces.js";
 import { readFrozenVariables } from "../frozen-variables.js";
 import { currentSecrets, secretsOfVariables } from "./current-secrets.js";
 import { ignoreDamage } from "./ignore-damage.js";
-import { learnOldSecrets } from "./learn-old-secrets.js";
 import { searchStates } from "./search-states.js";
 
 // These functions take the database and no transaction, because none of them may run under the workspace's lock.
@@ -58,8 +57,6 @@ export async function rememberSet(database: Database, setId: string, only?: read
 /** The remembered texts that a job must mask: only those that a state holds, or a detached set's credentials would keep reaching workers. */
 export async function secretsForJob(database: Database, job: Required<Occasion>): Promise<readonly string[]> {
   const { workspaceId } = job;
-  // A worker can start before the first server of its release.
-  await learnOldSecrets(database, workspaceId);
   const current = await rememberSecrets(database, job);
   const held = await searchStates(database, workspaceId, await listSecrets(database, workspaceId), "recent");
   return textsToMask(held, current);
