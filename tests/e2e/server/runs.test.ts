@@ -477,7 +477,10 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
       await upload(await archiveOf({ "main.tf": "" })).then(async () => upload(await archiveOf({ "other.tf": "" }))),
     ];
     expect(
-      answers.map(({ status, json }) => `${status} ${json.errors[0].detail.replace(/cv-\w+/, "ID")}`),
+      answers.map(
+        ({ status, json }) =>
+          `${status} ${json.errors[0].detail.replace(/cv-\w+/, "ID").replace(workspace.name, "NAME")}`,
+      ),
     ).toMatchInlineSnapshot(`
       [
         "422 The upload was refused: "../main.tf" is outside of the configuration's directory.",
@@ -485,7 +488,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
         "400 The request's body is not JSON.",
         "413 The request's body is larger than the limit of 1 MiB.",
         "422 allow-config-generation: This server supports only false.",
-        "422 That name is already in use.",
+        "422 The organization already has a workspace named "NAME". Choose another name.",
         "422 name: Use up to 90 letters, digits, "-" and "_".",
         "422 working-directory: Use a path inside the upload.",
         "422 The request has a value that cannot be stored, such as a NUL character.",

@@ -96,7 +96,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
     await submit("New project", { Name: "<i>Shop</i>" });
     expect(await shown("td")).toContain("<i>Shop</i>");
     await submit("New project", { Name: "<i>Shop</i>" }, "[role=alert]");
-    expect(await shown("[role=alert]")).toContain("already in use");
+    expect(await shown("[role=alert]")).toContain('already has a project named "<i>Shop</i>"');
 
     await open("@teams");
     await follow("a:text-is('owners')");

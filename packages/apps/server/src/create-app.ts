@@ -12,6 +12,7 @@ import { type Log, RequestError } from "./errors.js";
 import { accessLog } from "./http/access-log.js";
 import { emptyTrail } from "./http/audit-trail.js";
 import { clientAddress } from "./http/client-address.js";
+import { describeDuplicate } from "./http/describe-duplicate.js";
 import { createMetrics } from "./http/metrics.js";
 import { outlastOutage } from "./http/outlast-outage.js";
 import { publicRoutes } from "./http/public-routes.js";
@@ -180,7 +181,7 @@ async function tokenById({ database }: IncomingRequest, id: string | undefined):
 function refusalOf(error: unknown): { readonly status: Parameters<ShowError>[1]; readonly message: string } {
   if (error instanceof RequestError) return error;
   const code = codeOf(error);
-  if (code === "23505") return { status: 422, message: "That name is already in use." };
+  if (code === "23505") return { status: 422, message: describeDuplicate(error) };
   if (code === "23503")
     return { status: 409, message: "Something that the request refers to has just been deleted or is still in use." };
   if (code.startsWith("22"))

@@ -2,11 +2,12 @@ import type { Context } from "hono";
 import type { Database } from "../database/database.js";
 import { type Log, RequestError } from "../errors.js";
 import { decideAccess, organizationOf, type Scope } from "../security/access.js";
-import { type Permission, permissionsOfRole, roles } from "../security/permissions.js";
+import type { Permission } from "../security/permissions.js";
 import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
 import { type AuditTrail, changesOf, formatWarning, membersOf } from "./audit-trail.js";
+import { describeMissingRight } from "./missing-right.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {
@@ -136,9 +137,7 @@ export function existing<Found>(found: Found | undefined): Found {
 }
 
 export function forbidden(permission: Permission, scope: Scope): RequestError {
-  const role = roles.find((each) => permissionsOfRole[each].includes(permission));
-  const place = scope.workspace ? "the workspace" : organizationOf(scope) ? "the organization" : "the whole server";
-  return new RequestError(403, `This needs a token with the role "${role}" for ${place}, or a team with that access.`);
+  return new RequestError(403, `Your token needs ${describeMissingRight(permission, scope)}.`);
 }
 
 export function param({ http }: IncomingRequest, name: string): string {

@@ -68,7 +68,10 @@ export async function decideIn(transaction: Transaction, runId: string, request:
   if (change === undefined) throw new RequestError(404, "The run has been deleted.");
   const { run, workspace } = change;
   if (!(await permittedDecisions(transaction, token, workspace, run)).includes(decision))
-    throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
+    throw new RequestError(
+      403,
+      `To ${decision} this run, a token needs the role "apply", or a team with the right "runs: apply".`,
+    );
   if (!isPossible(decision, run)) throw impossible(decision, run);
   if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
     throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");

@@ -105,6 +105,12 @@ export function valuesOfRight(right: Right): readonly (string | boolean)[] {
   );
 }
 
+/** Undefined if no value of `right` gives `permission`. A switch has the value "true". */
+export function leastValueThatPermits(right: Right, permission: Permission): string | undefined {
+  const values: Readonly<Record<string, readonly Permission[]>> = rightValues[right];
+  return Object.keys(values).find((value) => values[value]?.includes(permission));
+}
+
 /** Whether a right concerns a feature that this server lacks. */
 export function permitsNothing(right: Right): boolean {
   return Object.values(rightValues[right]).every((granted) => granted.length === 0);

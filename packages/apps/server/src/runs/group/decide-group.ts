@@ -35,7 +35,7 @@ export function decideGroup(database: Database, id: string, request: GroupDecisi
       if (!mayApprove(token, loaded))
         throw new RequestError(
           403,
-          'To approve a group, a token needs the role "apply" in all of its workspaces that are still to be applied.',
+          'To approve a group, a token needs the role "apply", or a team with the right "runs: apply", in all of its workspaces that are still to be applied.',
         );
       if (!awaitsApproval(loaded.members))
         throw new RequestError(
