@@ -1,7 +1,7 @@
 import { STATUS_CODES } from "node:http";
 import { formatExactly } from "@landform/state/exact-numbers";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import { formatWarning, noteResult } from "../http/audit-trail.js";
+import { formatWarning, noteAnswer } from "../http/audit-trail.js";
 import { pageRequest } from "../http/input.js";
 import type { AuthenticatedRequest, IncomingRequest } from "../http/route.js";
 import type { Page } from "../store/pages.js";
@@ -19,8 +19,7 @@ export async function send(
 ): Promise<Response> {
   const result = await resource;
   const { data, included } = await withIncluded(request, [result]);
-  noteResult(request.trail, result.id, result.attributes);
-  request.trail.after = { ...result.attributes, ...result.relationships };
+  noteAnswer(request.trail, result, status === 201);
   const warnings = request.trail.warnings.map((each) => ({ attribute: each.attribute, detail: formatWarning(each) }));
   for (const { detail } of warnings) request.http.header("Warning", `299 - "${detail}"`, { append: true });
   return sendDocument(request, { data: data[0], included, ...(warnings.length > 0 && { meta: { warnings } }) }, status);

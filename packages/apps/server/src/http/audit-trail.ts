@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@landform/diagnostics";
+import type { Resource } from "../api/resource.js";
 import type { SettingChanges } from "../database/schema.js";
 import { isId } from "../ids.js";
 import type { TokenRecord } from "../store/tokens.js";
@@ -12,7 +13,7 @@ export interface AuditTrail {
   links: readonly string[];
   /** The ID and the name of the object that was created or changed. */
   result: readonly string[];
-  /** The attributes and relationships of the object before a `PATCH`, and in the answer. */
+  /** The attributes and relationships of the object before the request and in the answer, without the encrypted ones. */
   before?: Readonly<Record<string, unknown>> | undefined;
   after?: Readonly<Record<string, unknown>> | undefined;
   /** Set if the route's scope does not say whose log the change belongs in. */
@@ -51,15 +52,30 @@ export function emptyTrail(): AuditTrail {
   return { members: [], links: [], result: [], warnings: [] };
 }
 
-/** Answers have no secrets. These members are stored encrypted even so, and the audit log is not. */
-const encrypted = ["value", "url", "token", "email-addresses"];
+/** These members are secret or stored encrypted, and the audit log is not. */
+const encrypted = ["value", "url", "token", "email-addresses", "users"];
 
-/** The old and new values of the members that the request has changed. */
+/** A run's `variables` are values, while those of a team's access are a right. */
+function isEncrypted(type: string, member: string): boolean {
+  return encrypted.includes(member) || (type === "runs" && member === "variables");
+}
+
+/** Record the resource that a request is answered with. A new one had no values before. */
+export function noteAnswer(trail: AuditTrail, resource: Resource, isNew: boolean): void {
+  const { type, id, attributes, relationships } = resource;
+  noteResult(trail, id, attributes);
+  const all = Object.entries({ ...attributes, ...relationships });
+  trail.after = Object.fromEntries(all.filter(([name]) => !isEncrypted(type, name)));
+  if (isNew) trail.before = {};
+}
+
+/**
+ * The old and new values of the members that the request has set. They come from the answer, and so never have what a
+ * client can only write, such as a private key.
+ */
 export function changesOf({ members, before, after }: AuditTrail): SettingChanges {
   if (before === undefined || after === undefined) return {};
-  const changes = members
-    .filter((name) => !encrypted.includes(name))
-    .map((name) => [name, { from: memberOf(before, name), to: memberOf(after, name) }] as const);
+  const changes = members.map((name) => [name, { from: memberOf(before, name), to: memberOf(after, name) }] as const);
   return Object.fromEntries(changes.filter(([, { from, to }]) => !isDeepStrictEqual(from, to)));
 }
 

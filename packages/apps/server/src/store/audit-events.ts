@@ -17,7 +17,7 @@ export interface AuditEvent {
   readonly subject: string;
   /** The names of the attributes and relationships in the request. */
   readonly members: readonly string[];
-  /** Of the settings that are not secret. */
+  /** Of the settings that are not secret. For a new object, each old value is null. */
   readonly changes: SettingChanges;
   /** Null if the server ended before it had answered, so that the change may or may not have been made. */
   readonly status: number | null;
@@ -85,6 +85,7 @@ export async function recordFetch(
 export interface AuditFilter {
   /** The subject or the request must contain one of these. */
   readonly parts?: readonly string[];
+  /** A part of the actor's name, or the ID of their token. */
   readonly actorPart?: string;
   /** A regular expression. */
   readonly requestPattern?: string | undefined;
@@ -122,7 +123,7 @@ function conditionsOf(filter: AuditFilter): readonly Expression<SqlBool>[] {
   return [
     parts.length > 0 &&
       eb.or(parts.flatMap((part) => [contains(eb.ref("subject"), part), contains(eb.ref("request"), part)])),
-    actorPart !== "" && contains(eb.ref("actor"), actorPart),
+    actorPart !== "" && eb.or([contains(eb.ref("actor"), actorPart), eb("tokenId", "=", actorPart)]),
     requestPattern !== undefined && eb("request", "~", requestPattern),
     isDone !== undefined && sql<SqlBool>`coalesce(status < 400, false) = ${isDone}`,
     from !== undefined && eb("createdAt", ">=", from),

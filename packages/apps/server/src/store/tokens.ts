@@ -149,6 +149,22 @@ export async function holderName(store: Store, id: string): Promise<string | und
   return (await store.query.selectFrom("tokens").select("name").where("id", "=", id).executeTakeFirst())?.name;
 }
 
+/** The descriptions of those tokens that belong to the organization and have one, by ID. They may have ended. */
+export async function describeTokens(
+  store: Store,
+  organization: string,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const tokens = await store.query
+    .selectFrom("tokens")
+    .select(["id", "description"])
+    .where("id", "=", anyOf(ids))
+    .where("organization", "=", organization)
+    .where("description", "<>", "")
+    .execute();
+  return new Map(tokens.map(({ id, description }) => [id, description]));
+}
+
 /**
  * What a token shares with the others of its holder: the ID of its person or team, or else of the token that it is a copy
  * of. Also of a token that has ended.

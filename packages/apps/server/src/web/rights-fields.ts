@@ -19,7 +19,8 @@ const labels: Readonly<Partial<Record<Right, string>>> = {
 
 const helpTexts: Readonly<Partial<Record<Right, string>>> = {
   runs: "A plan executes the team's code, which can read the state and the credentials.",
-  "state-versions": "With read or write, the team can download states and their secrets.",
+  "state-versions":
+    "With read-outputs, the team gets all outputs, including sensitive ones. With read or write, it can download states and their secrets.",
 };
 
 /** The fields of a custom access to `place`, filled in with `rights`. */

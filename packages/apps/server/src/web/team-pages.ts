@@ -87,11 +87,11 @@ async function tokenSection(request: AuthenticatedRequest, { id, organization }:
   const rows = (await listSharedTokens(request.database, organization))
     .filter(({ teamId }) => teamId === id)
     .map((each) => [
-      each.description,
+      html`${each.description} <code class="muted">${each.id}</code>`,
       time(each.expiresAt),
       deleteButton(request, `/authentication-tokens/${each.id}`, "this token"),
     ]);
   const form = { heading: "New token", button: "Create" };
-  return html`<h2>Tokens</h2>${table(["Description", "Expires", ""], rows, "The team has no token.")}
+  return html`<h2>Tokens</h2>${table(["Token", "Expires", ""], rows, "The team has no token.")}
     ${apiForm(request, `POST /teams/${id}/authentication-tokens`, form, textField("Description", "description"))}`;
 }

@@ -38,7 +38,7 @@ async function rowOf(request: AuthenticatedRequest, listed: TokenRecord): Promis
   const workspace = workspaceId === null ? undefined : await findWorkspace(request.database, workspaceId);
   const form = { button: "Revoke", look: "quiet", question: `Revoke this token of ${name}?` } as const;
   return [
-    html`${name} <span class="muted">${description}</span> ${id === request.token.id && badge("neutral", "Signed in")}`,
+    html`${name} <span class="muted">${description}</span> ${id === request.token.id && badge("neutral", "Signed in")}<div><code class="muted">${id}</code></div>`,
     role,
     workspace
       ? `${organization}/${workspace.name}`

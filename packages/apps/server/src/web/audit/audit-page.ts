@@ -9,6 +9,7 @@ import { groupPath, runPath } from "../../runs/notify.js";
 import { isTriggerMessage } from "../../runs/words/title.js";
 import { type AuditEvent, type AuditFilter, listAuditEvents } from "../../store/audit-events.js";
 import { findNames, idsNamed, type NamedObject } from "../../store/object-names.js";
+import { describeTokens } from "../../store/tokens.js";
 import { type Choice, select } from "../api-forms.js";
 import { badge, type Html, olderLink, table, time } from "../layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "../organization-frame.js";
@@ -46,12 +47,21 @@ export const auditPage: Route = route("GET /app/:organization/@audit", "own", wh
     items.flatMap((event) => [event.actor, ...idsIn(event), ...changedIds(event)]),
   );
   const names = new Map(objects.map(({ id, name }) => [id, name]));
+  const tokens = await describeTokens(
+    database,
+    organization,
+    items.map(({ tokenId }) => tokenId),
+  );
   const rows = items.map((event) => {
     // A run is the actor of what it fetches.
     const actor = { name: event.actor, id: event.tokenId === "" ? event.actor : undefined };
     const parts = [actor, " ", ...describeEvent(event, names)];
     const sentence = parts.map((part) => (typeof part === "string" ? part : shownName(part, organization, objects)));
-    return [time(event.createdAt), html`<div>${sentence}</div>${details(event, names)}`, outcomeBadge(event)];
+    return [
+      time(event.createdAt),
+      html`<div>${sentence}</div>${details(event, names)}${tokenLine(event, tokens)}`,
+      outcomeBadge(event),
+    ];
   });
   const help =
     "Each request to change something, each apply without an approval, and each repository that a run has fetched.";
@@ -109,7 +119,7 @@ function shownName({ name, id }: Name, organization: string, objects: readonly N
 }
 
 /** The entry as it is stored, since a sentence omits IDs and has some present names. */
-function details({ request, subject, members, changes }: AuditEvent, names: ReadonlyMap<string, string>): Html {
+function details({ request, subject, members, changes, status }: AuditEvent, names: ReadonlyMap<string, string>): Html {
   const shown = (value: unknown): string =>
     JSON.stringify(value, (_, part: unknown) => {
       const plain = withoutLinkage(part);
@@ -117,9 +127,19 @@ function details({ request, subject, members, changes }: AuditEvent, names: Read
     });
   const texts = members.map((name) => {
     const change = Object.hasOwn(changes, name) ? changes[name] : undefined;
-    return change ? `${name}: ${shown(change.from)} → ${shown(change.to)}` : name;
+    if (change === undefined) return name;
+    return `${name}: ${status === 201 ? "" : `${shown(change.from)} → `}${shown(change.to)}`;
   });
   return html`<div class="help">${texts.length > 0 && `${texts.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
+}
+
+/** A holder can have several tokens. The link leads to everything that this one has done. */
+function tokenLine({ tokenId }: AuditEvent, descriptions: ReadonlyMap<string, string>): Html | false {
+  const description = descriptions.get(tokenId);
+  return (
+    tokenId !== "" &&
+    html`<div class="help">With the token ${description && html`<b>${description}</b> `}<a href="?actor=${tokenId}"><code>${tokenId}</code></a></div>`
+  );
 }
 
 function changedIds({ changes }: AuditEvent): readonly string[] {
