@@ -357,6 +357,19 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     expect(await stored()).toEqual([]);
   });
 
+  it("keeps the lists of runs current, and the notice above them", async () => {
+    const own = await server.workspace();
+    await server.apply(own, 'resource "terraform_data" "a" {}');
+    for (const path of [`default/${own.name}`, `default/@runs?workspace=${own.name}`]) {
+      await admin.open(path);
+      const attributes = { "is-destroy": true, "auto-apply": false };
+      const { id } = await server.api("POST", "/runs", resource(attributes, { workspace: own.id }));
+      await admin.untilShown("tbody", "Needs approval");
+      await server.api("POST", `/runs/${id}/actions/discard`);
+      await until(async () => !/Needs approval|holds the lock/.test(await admin.shown("main")), "the discarded run");
+    }
+  });
+
   it("says in words who did what, and filters that", async () => {
     const sentences = async (query: string) => {
       await admin.open(`default/@audit?${query}`);

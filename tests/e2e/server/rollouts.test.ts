@@ -26,6 +26,16 @@ describe.skipIf(!havePostgres)(`rollouts on the server (${withoutPostgres})`, ()
       const output = await run("apply", "-auto-approve");
       expect(output).toContain("Wave 3: terraform_data.node[2]");
       expect(stepsIn(output)).toEqual(rollingSteps);
+      const [{ id }] = await server.api("GET", `/workspaces/${workspace.id}/runs`);
+      const headers = { Cookie: await server.signIn(server.token) };
+      const { text } = await server.send("GET", `/app/default/${workspace.name}/runs/${id}`, { headers });
+      const waves = text.matchAll(/terraform_data\.([^<]+)<\/code><\/td><td data-label="Wave">([^<]*)/g);
+      expect(Array.from(waves, ([, name, wave]) => `${name} ${wave}`.trim())).toEqual([
+        "node[0] 1 of 3",
+        "node[1] 2 of 3",
+        "node[2] 3 of 3",
+        "balancer",
+      ]);
     });
 
   it.concurrent.each([

@@ -1,5 +1,5 @@
-import type { PlanDocument, ProjectEvent } from "landform";
-import { type ObjectProgress, objectActions } from "./protocol.js";
+import type { LandformPlan, PlanDocument, ProjectEvent } from "landform";
+import { type ObjectProgress, objectActions, type StoredWaves } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 const reportIntervalMs = 500;
@@ -48,6 +48,14 @@ export async function withProgress<T>(
     clearInterval(timer);
     report();
   }
+}
+
+/** The addresses have no secret keys, like those of the progress. */
+export function wavesOf({ rollouts }: LandformPlan): StoredWaves {
+  return {
+    version: 1,
+    rollouts: rollouts.map(({ waves }) => waves.map(({ members }) => members.map(({ address }) => address))),
+  };
 }
 
 /** Moving, importing and forgetting only edit the state, and so have no progress. */

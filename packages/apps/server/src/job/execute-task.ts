@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { ApplySettings, LandformPlan, LandformProject, OpenOptions, PlanSettings } from "landform";
 import { addressesLeftToReplace, contentOf, findTiedChanges, openIgnoring } from "landform/internal";
-import { withProgress } from "./apply-progress.js";
+import { wavesOf, withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
 import {
@@ -240,6 +240,7 @@ async function keepPlan(
   if (planned && task.keepsReview)
     await keep("outputs", JSON.stringify({ version: 1, ...planned } satisfies StoredOutputs));
   if (task.keepsPlan) {
+    if (plan.rollouts.length > 0) await keep("waves", JSON.stringify(wavesOf(plan)));
     await keep("plan", await plan.bytes());
     await keep("directory", await packWork(root));
   }

@@ -138,9 +138,16 @@ export const artifactNames = [
   "reach",
   "outputs",
   "standing",
+  "waves",
   "sources",
 ] as const;
 export type ArtifactName = (typeof artifactNames)[number];
+
+/** The artifact `waves`. Each rollout is a list of waves, and each wave has the addresses of its members. */
+export interface StoredWaves {
+  readonly version: 1;
+  readonly rollouts: readonly (readonly (readonly string[])[])[];
+}
 
 /** The artifact `standing`: the sentences that end the log of a failed or interrupted apply. */
 export interface StoredStanding {

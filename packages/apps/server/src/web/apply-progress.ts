@@ -8,9 +8,10 @@ import { runPath } from "../runs/notify.js";
 import type { PageRequest } from "../store/pages.js";
 import { countProgress, listProgress, type ProgressCounts, type StoredProgress } from "../store/run-progress.js";
 import { readStanding } from "../store/run-standing.js";
+import { readWaves, type Waves, waveOf } from "../store/run-waves.js";
 import type { Run } from "../store/runs.js";
 import { formatDuration, objectCount } from "./describe.js";
-import { badge, type Html, notice, pager, type Tone, table } from "./layout.js";
+import { badge, type Html, live, notice, pager, type Tone, table } from "./layout.js";
 import { sendPart } from "./run-inputs/send-part.js";
 import type { RunPageRequest } from "./workspace-frame.js";
 
@@ -61,14 +62,16 @@ export const objectsPage: Route = route(
     const page = { ...pageRequest(request), size: rowsOnOwnPage };
     const pages = pager(request, { ...page, items: [], total: counts ? totalOf(counts) : 0 });
     const content = html`${counts && progressBar(counts)}${await objectTable(database, run, page)}${pages}`;
-    return sendPart(request, "Objects of the apply", "objects", content);
+    return sendPart(request, "Objects of the apply", "objects", live("rows", content, run.status === "applying"));
   },
 );
 
 async function objectTable(store: Store, run: Run, page: PageRequest): Promise<Html> {
   const isLive = run.status === "applying";
-  const rows = (await listProgress(store, run.id, !isLive, page)).map((object) => rowOf(object, isLive));
-  return table(["Object", "Action", "Status", "Time"], rows, "There are no objects to show.", "objects");
+  const waves = await readWaves(store, run.id);
+  const rows = (await listProgress(store, run.id, !isLive, page)).map((object) => rowOf(object, waves, isLive));
+  const headings = ["Object", ...(waves.size > 0 ? ["Wave"] : []), "Action", "Status", "Time"];
+  return table(headings, rows, "There are no objects to show.", "objects");
 }
 
 export function progressBar(counts: ProgressCounts, length?: "short"): Html {
@@ -81,16 +84,18 @@ function totalOf({ waiting, running, done, failed }: ProgressCounts): number {
   return waiting + running + done + failed;
 }
 
-function rowOf(object: StoredProgress, isLive: boolean): readonly unknown[] {
+function rowOf(object: StoredProgress, waves: Waves, isLive: boolean): readonly unknown[] {
   const { address, action, state, elapsedMs, changedAt } = object;
   const [text, tone] = actions[action];
   const isRunning = isLive && state === "running";
   const timeMs = elapsedMs + (isRunning ? Math.max(0, Date.now() - changedAt.getTime()) : 0);
+  const wave = waveOf(waves, address);
   return [
     html`<code>${address}</code>`,
+    ...(waves.size > 0 ? [wave && `${wave.number} of ${wave.count}`] : []),
     html`<span class="${tone}">${text}</span>`,
     stateBadge(object, isLive),
-    html`<span class="muted">${timeMs >= 1000 && formatDuration(timeMs)}</span>`,
+    timeMs >= 1000 && html`<span class="muted">${formatDuration(timeMs)}</span>`,
   ];
 }
 

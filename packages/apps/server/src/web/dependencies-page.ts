@@ -6,7 +6,7 @@ import { dependenciesOf, dependentsOf } from "../store/dependencies.js";
 import { listRunTriggers } from "../store/run-triggers.js";
 import { findWorkspaces, type Workspace } from "../store/workspaces.js";
 import { workspacePath } from "./describe.js";
-import { type Html, table } from "./layout.js";
+import { type Html, live, table } from "./layout.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 import { statusBadges, withCurrentRuns } from "./workspace-status.js";
 
@@ -28,7 +28,7 @@ export const dependenciesPage: Route = route(
     });
     const body = html`<h2>Depends on</h2>${upstream}<h2>Used by</h2>${downstream}
       <p class="help">Reads are the <code>terraform_remote_state</code> and <code>tfe_outputs</code> data sources in the current states.</p>`;
-    return sendTab(request, "Dependencies", body);
+    return sendTab(request, "Dependencies", live("dependencies", body));
   },
 );
 

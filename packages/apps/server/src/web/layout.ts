@@ -43,6 +43,7 @@ export function sendPage(
   return http.html(page, status);
 }
 
+/** A narrow window has no row of headings, and shows each cell's label instead. */
 export function table(
   headings: readonly string[],
   rows: readonly (readonly unknown[])[],
@@ -52,8 +53,13 @@ export function table(
   if (rows.length === 0) return html`<p class="empty">${whenEmpty}</p>`;
   return html`<div class="scroll"><table class="${look}">
     <thead><tr>${headings.map((heading) => html`<th>${heading}</th>`)}</tr></thead>
-    <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+    <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, column) => html`<td data-label="${headings[column]}">${cell}</td>`)}</tr>`)}</tbody>
   </table></div>`;
+}
+
+/** The script keeps this part of a page current while `isLive`. Text that a visitor types into it would be lost. */
+export function live(id: string, content: Html | false, isLive = true): Html {
+  return html`<div id="${id}" ${isLive && "data-live"}>${content}</div>`;
 }
 
 export function pager({ http }: IncomingRequest, { number, size, total }: Page<unknown>): Html | false {

@@ -12,7 +12,7 @@ import { runningWorkers } from "../store/workers.js";
 import { findWorkspaces, selectWorkspaces, type Workspace } from "../store/workspaces.js";
 import { apiForm, textField } from "./api-forms.js";
 import { statusBadge, workspacePath } from "./describe.js";
-import { ago, badge, type Html, table, time } from "./layout.js";
+import { ago, badge, type Html, live, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading } from "./organization-frame.js";
 import { describeScope, scopeFields } from "./scope-fields.js";
 import { loadWording, triggerMessagesOf } from "./wording.js";
@@ -32,10 +32,10 @@ export const poolPage: Route = route("GET /app/:organization/@pools/:pool", "rea
   const limit = mayManage && apiForm(request, `PATCH /agent-pools/${pool.id}`, form, await scopeFields(request, pool));
   const users = await selectWorkspaces(database).where("poolId", "=", pool.id).orderBy("name").execute();
   const visible = users.filter((workspace) => may(token, "read", { workspace }));
-  const body = html`${tabHeading(pool.name, `Jobs: ${running} running, ${waiting} waiting for a worker.`)}
+  const jobs = html`<h2>Workers</h2>${await workerTable(request)}<h2>Queue</h2>${await queueTable(request, visible)}`;
+  const body = html`${live("load", tabHeading(pool.name, `Jobs: ${running} running, ${waiting} waiting for a worker.`))}
     <div class="row"><span>Open to: <b>${await describeScope(request, pool)}</b></span>${limit}</div>
-    <h2>Workers</h2>${await workerTable(request)}
-    <h2>Queue</h2>${await queueTable(request, visible)}
+    ${live("jobs", jobs)}
     <h2>Used by</h2>${userTable(pool, visible, users.length)}
     ${mayManage && (await tokenSection(request))}`;
   return sendOrganizationTab(request, "Pools", body);

@@ -6,7 +6,7 @@ import { earlierRounds, laterRounds, roundNumber } from "../runs/rounds.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
 import { changeCounts, statusBadge, summaryCounts } from "./describe.js";
-import { type Html, table } from "./layout.js";
+import { type Html, live, table } from "./layout.js";
 
 /** All rounds of the apply that `run` belongs to, with the total of what they have done. */
 export async function roundList(store: Store, workspace: Workspace, run: Run): Promise<Html | false> {
@@ -20,5 +20,10 @@ export async function roundList(store: Store, workspace: Workspace, run: Run): P
     changeCounts(round),
   ]);
   const total = summaryCounts(appliedCounts(rounds), "done");
-  return table(["Round", "Status", "Changes"], [...rows, ["All rounds", "", total]], "");
+  const list = table(["Round", "Status", "Changes"], [...rows, ["All rounds", "", total]], "");
+  return live(
+    "rounds",
+    list,
+    rounds.some(({ endedAt }) => endedAt === null),
+  );
 }

@@ -17,7 +17,7 @@ import { authorOf, changeCounts, statusBadge, workspacePath } from "./describe.j
 import { groupTags } from "./group/group-links.js";
 import { groupBadge, groupTitle, totalCounts } from "./group/group-page.js";
 import { holdSummary } from "./hold-reason.js";
-import { ago, type Html, olderLink, table } from "./layout.js";
+import { ago, type Html, live, olderLink, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
 import { loadWording, triggerMessagesOf, type Wording } from "./wording.js";
 
@@ -89,10 +89,10 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
   }
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
   const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
+  const list = table(["Run", "Workspace", "Status", "Changes", "By", "Started"], rows, whenEmpty, "runs");
   const body = html`${tabHeading("Runs", "Of all workspaces that you may read, the newest first.")}
     ${filterForm(request, query, projects)}
-    ${table(["Run", "Workspace", "Status", "Changes", "By", "Started"], rows, whenEmpty, "runs")}
-    ${hasMore && olderLink(request, items.at(-1)?.id)}`;
+    ${live("runs", html`${list}${hasMore && olderLink(request, items.at(-1)?.id)}`)}`;
   return sendOrganizationTab(request, "Runs", body);
 });
 

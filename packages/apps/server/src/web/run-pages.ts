@@ -116,7 +116,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
     ${hasStartedApply && status === "planned" && log("apply", "Apply log", false)}
     ${log("plan", "Plan log", !showsPlan)}
     ${inputs.section}
-    <h2>History</h2>${table(["When", "What", "Who", ""], history, "")}`;
+    <h2>History</h2>${table(["When", "What", "Who", "Comment"], history, "")}`;
   return sendPage(request, { title: `${wording.title(run)} · ${workspace.name}`, trail: trailTo(workspace), body });
 }
 
@@ -205,5 +205,5 @@ const putFirstPattern = /^run-\w+ was put first\.$/;
 
 function eventRow({ action, actor, comment, createdAt }: RunEvent, wording: Wording): readonly unknown[] {
   const text = actor === null || putFirstPattern.test(comment) ? wording.reason(comment) : wording.typed(comment);
-  return [time(createdAt), eventTexts.get(action), actor, html`<span class="value">${text}</span>`];
+  return [time(createdAt), eventTexts.get(action), actor, comment && html`<span class="value">${text}</span>`];
 }

@@ -1,28 +1,19 @@
-import {
-  type EntryChange,
-  hidingNotes,
-  noContents,
-  type ShownValue,
-  type StateContents,
-  type StateViewer,
-  type ValueChange,
-} from "@landform/plan/state-view";
+import { noContents, type StateContents, type StateViewer } from "@landform/plan/state-view";
 import { html } from "hono/html";
 import { sendState } from "../api/state-routes.js";
 import { inStateVersion, inWorkspace } from "../http/finders.js";
 import { pageRequest } from "../http/input.js";
 import { matchesSearch, notFound, type Route, route } from "../http/route.js";
-import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import type { Page } from "../store/pages.js";
-import { findRuns } from "../store/runs.js";
 import { findStateVersion, listStateVersions, type StateVersion, versionBefore } from "../store/state-versions.js";
-import { apiForm, type Choice, fixedLink, select } from "./api-forms.js";
+import { type Choice, select } from "./api-forms.js";
 import { workspacePath } from "./describe.js";
-import { ago, badge, type Html, pager, table } from "./layout.js";
-import { changeBadges, taintBadges } from "./state/change-badges.js";
+import { ago, badge, type Html, pager, table, time } from "./layout.js";
+import { historyPage, historyPath } from "./state/history-page.js";
+import { changeEntry, notesOn, notesOnChanges, valueList } from "./state/show-values.js";
+import { loadAuthors, restoreButton, versionTitle } from "./state/version-facts.js";
 import { changesBetween, viewVersions } from "./state/view-versions.js";
-import { loadWording, triggerMessagesOf } from "./wording.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
 type VersionPageRequest = WorkspacePageRequest & { readonly version: StateVersion };
@@ -40,10 +31,11 @@ export const statePages: readonly Route[] = [
       await viewStates(request, [], (viewer, state) => resourceList(request, viewer, state)),
     ),
   ),
+  historyPage,
   route(`GET ${base}/states`, "read-state-history", inWorkspace, async (request) => {
     const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
-    const titles = await unattendedRunTitles(request, page.items);
-    const rows = page.items.map((version) => versionRow(request, version, titles));
+    const authors = await loadAuthors(request, page.items);
+    const rows = page.items.map((version) => versionRow(request, version, authors.get(version.id)));
     const list = table(["Version", "Stored", "By", "Objects", ""], rows, "The workspace has no state yet.");
     return sendTab(request, "States", html`${list}${pager(request, page)}`);
   }),
@@ -90,12 +82,18 @@ function resourceList(request: WorkspacePageRequest, viewer: StateViewer, state:
   const page = pageOf(request, found);
   // OpenTofu does not mark the sensitive attributes of a data source.
   const shown = page.items.map((object) => ({ object, values: object.kind === "data" ? [] : viewer.values(object) }));
+  const mayReadHistory = may(request.token, "read-state-history", request);
   const entries = shown.map(({ object, values }) => {
+    const address = viewer.address(object);
+    const history =
+      mayReadHistory &&
+      object.kind !== "data" &&
+      html`<a href="${historyPath(request.workspace, address)}">History</a>`;
     const id = values.find(({ path }) => path === "id")?.text;
     const content =
       object.kind === "data" ? html`<p class="help">The results of data sources are not shown.</p>` : valueList(values);
-    return html`<details><summary><code>${viewer.address(object)}</code> ${object.isTainted && badge("bad", "Tainted")}
-      <span class="aside">${id}</span><span class="muted">${object.provider.namespace}/${object.provider.type}</span></summary>${content}</details>`;
+    return html`<details><summary><code>${address}</code> ${object.isTainted && badge("bad", "Tainted")}
+      <span class="aside">${id}</span><span class="muted">${object.provider.namespace}/${object.provider.type}</span>${history}</summary>${content}</details>`;
   });
   return html`<form class="row filters" role="search">
       <input type="search" name="q" value="${request.http.req.query("q")}" placeholder="Search by address" aria-label="Address"><button>Filter</button>
@@ -116,10 +114,15 @@ async function showChanges(request: VersionPageRequest): Promise<Response> {
     if (all.length === 0) return html`<p class="empty">The two versions have the same objects and outputs.</p>`;
     const page = pageOf(request, all);
     const shown = page.items.map((change) => ({ change, values: change.values() }));
-    const notes = notesOn(shown.flatMap(({ values }) => values.map((value) => value.after ?? value.before)));
+    const notes = notesOnChanges(shown.flatMap(({ values }) => values));
     return html`<div class="entries">${shown.map(({ change, values }) => changeEntry(change, values))}</div>${pager(request, page)}${notes}`;
   });
-  const body = html`<form class="row filters" role="search"><b>Changes in serial ${version.serial} since</b>
+  const author = (await loadAuthors(request, [version])).get(version.id);
+  const body = html`<div class="version">
+      <span>${versionTitle(request, version)} · ${author} · ${time(version.createdAt)}</span>
+      <div class="row">${from && restoreButton(request, from, "page")}${restoreButton(request, version, "page")}</div>
+    </div>
+    <form class="row filters" role="search"><b>Changes in serial ${version.serial} since</b>
       ${select("from", from ? choices : [["", "The empty state"], ...choices], from?.id, "Earlier version")}<button>Compare</button>
     </form>${changes}`;
   return sendTab(request, "States", body);
@@ -134,69 +137,17 @@ async function earlierVersion({ database, http, version }: VersionPageRequest): 
   return chosen;
 }
 
-function changeEntry({ address, action, taint }: EntryChange, values: readonly ValueChange[]): Html {
-  const rows = values.map((change) => html`<dt>${change.path || "value"}</dt><dd>${valueChange(change)}</dd>`);
-  const isOpen = action === "changed" || rows.length === 1;
-  return html`<details ${isOpen && "open"}><summary>${changeBadges[action]} <code>${address}</code> ${taint && taintBadges[taint]}</summary>
-    ${rows.length > 0 && html`<dl>${rows}</dl>`}</details>`;
-}
-
-function valueChange({ before, after }: ValueChange): Html {
-  const either = after ?? before;
-  if (either !== undefined && either.text === undefined) return valueText(either);
-  return html`${before && html`<del>${valueText(before)}</del>`}${after && html`<ins>${valueText(after)}</ins>`}`;
-}
-
-function valueList(values: readonly ShownValue[]): Html {
-  const [first] = values;
-  if (first?.path === "") return valueText(first);
-  return html`<dl>${values.map((value) => html`<dt>${value.path}</dt><dd>${valueText(value)}</dd>`)}</dl>`;
-}
-
-const longestText = 4000;
-
-function valueText({ text, hiddenAs }: ShownValue): Html {
-  if (text === undefined) return badge("neutral", hiddenAs === "sensitive" ? "Sensitive" : "Hidden");
-  return html`<code class="value">${text.length > longestText ? `${text.slice(0, longestText)}…` : text}</code>`;
-}
-
-function notesOn(values: readonly (ShownValue | undefined)[]): readonly Html[] {
-  return hidingNotes(values.map((value) => value?.hiddenAs)).map((text) => html`<p class="help">${text}</p>`);
-}
-
-/** The titles of the runs that no person has started, by their IDs. They name a commit or an upstream workspace. */
-async function unattendedRunTitles(
-  request: WorkspacePageRequest,
-  versions: readonly StateVersion[],
-): Promise<ReadonlyMap<string, string>> {
-  const ids = versions.flatMap(({ runId }) => runId ?? []);
-  const runs = (await findRuns(request.database, ids)).filter(({ creatorTokenId }) => creatorTokenId === null);
-  const wording = await loadWording(request, request.workspace.organization, triggerMessagesOf(runs));
-  return new Map(runs.map((run) => [run.id, wording.title(run)]));
-}
-
 function versionRow(
   request: WorkspacePageRequest,
   version: StateVersion,
-  runTitles: ReadonlyMap<string, string>,
+  author: Html | string | undefined,
 ): readonly unknown[] {
-  const { workspace, token } = request;
-  const { id, serial, runId, restoredFrom, createdBy, createdAt, resourceCount } = version;
-  const path = `${workspacePath(workspace)}/states/${id}`;
-  const isCurrent = id === workspace.stateVersionId;
-  const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
-  const form = { button: "Restore", look: "quiet", question } as const;
-  const restore =
-    !isCurrent &&
-    may(token, "write-state", { workspace }) &&
-    apiForm(request, `PATCH /workspaces/${workspace.id}/state-versions`, form, fixedLink(id, "rollback-state-version"));
+  const path = `${workspacePath(request.workspace)}/states/${version.id}`;
   return [
-    html`<b>Serial ${serial}</b> ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`,
-    ago(createdAt),
-    runId === null
-      ? createdBy
-      : html`<a href="${runPath(workspace, runId)}">${runTitles.get(runId) ?? `Run by ${createdBy}`}</a>`,
-    resourceCount,
-    html`<div class="row end">${restore}<a href="${path}/changes">Changes</a><a href="${path}">Download</a></div>`,
+    versionTitle(request, version),
+    ago(version.createdAt),
+    author,
+    version.resourceCount,
+    html`<div class="row end">${restoreButton(request, version, "row")}<a href="${path}/changes">Changes</a><a href="${path}">Download</a></div>`,
   ];
 }

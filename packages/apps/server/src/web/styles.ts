@@ -72,6 +72,7 @@ td .row.end { flex-wrap: nowrap; }
 .workspaces .name { margin-right: 6px; color: var(--text); }
 .audit, .runs, .objects { overflow-wrap: anywhere; }
 .audit th:is(:first-child, :last-child) { width: 1%; }
+.audit a code { white-space: nowrap; }
 .audit code { font-size: 11.5px; }
 .runs .name { color: var(--text); }
 .runs .counts { flex-wrap: wrap; gap: 0 12px; }
@@ -81,6 +82,7 @@ td .row.end { flex-wrap: nowrap; }
 .objects { table-layout: fixed; }
 .objects :is(th, td) { padding-block: 5px; }
 .objects th:nth-child(2), .objects th:last-child { width: 110px; } .objects th:nth-child(3) { width: 290px; }
+.objects:has([data-label="Wave"]) th:nth-child(3) { width: 110px; } .objects:has([data-label="Wave"]) th:nth-child(4) { width: 290px; }
 .objects :is(th, td):last-child { text-align: right; font-variant-numeric: tabular-nums; }
 #progress:has(table) { margin-bottom: 12px; }
 #progress .scroll { max-height: 40vh; margin-top: 8px; }
@@ -107,6 +109,8 @@ progress { flex: 1; width: 0; height: 6px; overflow: hidden; appearance: none; b
 .members th:nth-child(1) { width: 20%; } .members th:nth-child(2) { width: 14%; } .members th:nth-child(3) { width: 27%; }
 .members .counts { flex-wrap: wrap; gap: 0 12px; }
 summary .counts { margin-left: 12px; font-weight: 400; }
+.version { display: flex; flex-wrap: wrap; gap: 8px 12px; justify-content: space-between; align-items: center; margin: 16px 0 8px; overflow-wrap: anywhere; }
+h2 code { font: inherit; font-family: var(--mono); }
 .pairs th:first-child { width: 30%; }
 .run { display: flex; gap: 8px; justify-content: space-between; }
 .aside { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -178,6 +182,7 @@ iframe { height: 68vh; min-height: 420px; }
 .entries summary::before { content: "›"; color: var(--muted); }
 .entries [open] summary::before { rotate: 90deg; }
 .entries [open] summary, .entries summary:hover { background: var(--panel); }
+.entries summary a { margin-left: auto; }
 .entries summary code { font-weight: 600; overflow-wrap: anywhere; }
 .entries dl, .entries p { margin: 0; padding: 10px 14px 10px 30px; }
 .entries .actions { padding: 10px 14px; border-top: 1px solid var(--line); }
@@ -193,16 +198,14 @@ ins { color: var(--green); } ins::before { content: "+ "; }
 
 @media (max-width: 760px) {
   header, main { padding-inline: 12px; }
-  thead { display: none; }
-  tr { display: flex; flex-wrap: wrap; gap: 4px 12px; padding: 9px 12px; }
-  tr + tr { border-top: 1px solid var(--line); }
-  td, .objects td { padding: 0; border: 0; }
-  td:first-child { width: 100%; }
-  td:last-child:has(.end) { margin-left: auto; }
-  td:empty, .workspaces td:nth-child(n + 4), summary .aside, summary .muted { display: none; }
-  table, tbody { display: block; }
-  .workspaces td:nth-child(3) { flex: 1 1 50%; min-width: 0; }
-  .workspaces td:nth-child(3):has(.reason) { flex-basis: 100%; }
+  .scroll :is(table, tbody, tr) { display: block; }
+  .scroll tr { padding: 8px 12px; }
+  .scroll tr + tr { border-top: 1px solid var(--line); }
+  .scroll table tr td[data-label] { display: flow-root; width: auto; padding: 1px 0 1px 96px; border: 0; text-align: left; overflow-wrap: anywhere; }
+  .scroll td::before { content: attr(data-label); float: left; width: 88px; margin: 2px 0 0 -96px; overflow-wrap: normal; color: var(--muted); font-size: 12px; font-weight: 600; }
+  .scroll table tr td[data-label=""]:has(.end) { padding-left: 0; }
+  .scroll thead, .scroll table tr td[data-label]:empty, summary .aside, summary .muted { display: none; }
+  td .counts { flex-wrap: wrap; gap: 0 12px; }
   td .reason { -webkit-line-clamp: 4; }
   .tabs { column-gap: 16px; }
   .tiles { grid-template-columns: 1fr 1fr; gap: 8px; }

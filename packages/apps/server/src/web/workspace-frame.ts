@@ -14,7 +14,7 @@ import { configurationField } from "./configuration-field.js";
 import { objectCount, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
 import { holdSummary, holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
-import { ago, type Html, navigation, notice, sendPage } from "./layout.js";
+import { ago, type Html, live, navigation, notice, sendPage } from "./layout.js";
 import { loadWording, triggerMessagesOf } from "./wording.js";
 import { workspaceFacts } from "./workspace-facts.js";
 
@@ -49,19 +49,21 @@ export async function sendTab(
   content: Html,
 ): Promise<Response> {
   const { workspace, token } = request;
-  const { name, description, resourceCount, drift, failedChecks } = workspace;
+  const { name, description, resourceCount, drift } = workspace;
   const links = (all: Tabs) =>
     Object.entries(all)
       .filter(([, [, permission]]) => may(token, permission, { workspace }))
       .map(([text, [suffix]]) => ({ text, href: workspacePath(workspace) + suffix }));
   const isSetting = tab in settingsTabs;
   const noDrift = drift?.status === "none" && html` · No drift, checked ${ago(new Date(drift.checkedAt))}`;
+  const facts = html`<h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}<br>${await workspaceFacts(request.database, workspace)}</p>`;
+  // What stands above the list of runs must not contradict it.
+  const isLive = tab === "Runs";
   const body = html`<div class="heading">
-      <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${objectCount(resourceCount)}${noDrift} ${tagLinks(workspace)}<br>${await workspaceFacts(request.database, workspace)}</p></div>
+      ${live("facts", facts, isLive)}
       <div class="row">${await actions(request)}</div>
     </div>
-    ${await lockNotice(request)}${await interruptionNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
-    ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}
+    ${live("notices", await notices(request), isLive)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
     ${isSetting ? html`<div class="split">${navigation("side", links(settingsTabs), tab)}<div>${content}</div></div>` : content}`;
   return sendPage(request, { title: `${name} · ${tab}`, trail: trailTo(workspace), body });
@@ -115,6 +117,12 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
       ),
     mayRun && (await runForm(request, start, runFields)),
   ];
+}
+
+async function notices(request: WorkspacePageRequest): Promise<Html> {
+  const { failedChecks } = request.workspace;
+  return html`${await lockNotice(request)}${await interruptionNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
+    ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}`;
 }
 
 async function lockNotice(request: WorkspacePageRequest): Promise<Html | false> {

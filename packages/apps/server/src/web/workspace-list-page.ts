@@ -20,7 +20,7 @@ import { staysBehind, type Workspace } from "../store/workspaces.js";
 import { apiForm, type Choice, linkField, select, textField } from "./api-forms.js";
 import { tagLinks, workspacePath } from "./describe.js";
 import { holdSummary } from "./hold-reason.js";
-import { ago, type Html, pager, type Tone, table } from "./layout.js";
+import { ago, type Html, live, pager, type Tone, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabPath } from "./organization-frame.js";
 import { restoreHoldNotice } from "./restore-notice.js";
 import { loadWording, triggerMessagesOf, type Wording } from "./wording.js";
@@ -99,14 +99,15 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
       ? listed.filter(([each]) => needsAttention(each) || isHalfApplied(each))
       : [];
   const others = listed.slice(urgent.length);
-  const body = html`<div class="heading">
-      <h1>Workspaces <span class="muted">${page.total}</span></h1>${creationForm(request, projects, query)}
-    </div>
-    ${restoreNotice}
-    ${record.workspaceCount > 0 && html`${statusTiles(query, counts)}${filterForm(request, query, projects)}`}
-    ${urgent.length > 0 && section("Needs attention", urgent)}
+  const lists = html`${urgent.length > 0 && section("Needs attention", urgent)}
     ${urgent.length === 0 ? section(false, others) : others.length > 0 && section("Everything else", others)}
     ${pager(request, page)}`;
+  const body = html`<div class="heading">
+      ${live("total", html`<h1>Workspaces <span class="muted">${page.total}</span></h1>`)}${creationForm(request, projects, query)}
+    </div>
+    ${restoreNotice}
+    ${record.workspaceCount > 0 && html`${live("tiles", statusTiles(query, counts))}${filterForm(request, query, projects)}`}
+    ${live("workspaces", lists)}`;
   return sendOrganizationTab(request, "Workspaces", body);
 });
 

@@ -7,7 +7,7 @@ import { findConfigurations } from "../store/configurations.js";
 import { listRuns } from "../store/runs.js";
 import { authorOf, changeCounts, statusBadge, workspacePath } from "./describe.js";
 import { groupTags } from "./group/group-links.js";
-import { ago, pager, table } from "./layout.js";
+import { ago, live, pager, table } from "./layout.js";
 import { loadWording, triggerMessagesOf } from "./wording.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
@@ -48,5 +48,5 @@ async function showRuns(request: WorkspacePageRequest): Promise<Response> {
   const empty = html`There is no run yet. <a href="${workspacePath(workspace)}/repository">Connect a repository</a>, or add this to
     a <code>terraform</code> block and run <code>init</code> and <code>apply</code>: <code class="secret">${block}</code>`;
   const list = table(["Run", "Status", "Changes", "By", "Started"], rows, empty);
-  return sendTab(request, "Runs", html`${list}${pager(request, page)}`);
+  return sendTab(request, "Runs", live("runs", html`${list}${pager(request, page)}`));
 }

@@ -1,4 +1,4 @@
-// The script of the server's pages. They work without it, except that logs do not appear in them, and progress stands still.
+// The script of the server's pages. They work without it, except that logs do not appear in them, and progress and lists stand still.
 import { followLog } from "./follow-log.js";
 import { includePart } from "./include-part.js";
 import { keepCurrent } from "./keep-current.js";

@@ -48,7 +48,7 @@ export async function viewVersions(
       findStateVersion(database, id ?? null),
       readState(database, id ?? null),
     ]);
-    contents.set(id, content === undefined ? noContents : readContents(content, marks));
+    contents.set(id, content === undefined ? noContents : parseContents(content, marks));
     if (version && content) values.push(...secretsAt(content, version.secretSpans));
   }
   const versions = [...contents.values()].map((each) => each ?? noContents);
@@ -71,9 +71,9 @@ export function changesBetween(viewer: StateViewer, from: StateContents, to: Sta
 }
 
 /** Undefined if the state is encrypted, or has an unknown form. The dialect makes no difference to what pages show. */
-function readContents(content: Buffer, marks: StoredMarks): StateContents | undefined {
+export function parseContents(content: Buffer, marks?: StoredMarks): StateContents | undefined {
   const { value: file } = readStateFile(content, dialects.tofu);
-  return file && { ...contentsOf(file), hasCompleteMarks: marks.snapshot === `${file.lineage}/${file.serial}` };
+  return file && { ...contentsOf(file), hasCompleteMarks: marks?.snapshot === `${file.lineage}/${file.serial}` };
 }
 
 /** The outputs of each state that the workspace reads. */

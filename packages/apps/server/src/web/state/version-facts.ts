@@ -1,0 +1,52 @@
+import { html } from "hono/html";
+import { runPath } from "../../runs/notify.js";
+import { may } from "../../security/access.js";
+import { findRuns } from "../../store/runs.js";
+import type { StateVersion } from "../../store/state-versions.js";
+import { apiForm, fixedLink } from "../api-forms.js";
+import { workspacePath } from "../describe.js";
+import { badge, type Html } from "../layout.js";
+import { loadWording, triggerMessagesOf } from "../wording.js";
+import type { WorkspacePageRequest } from "../workspace-frame.js";
+
+export function versionTitle({ workspace }: WorkspacePageRequest, { id, serial, restoredFrom }: StateVersion): Html {
+  const isCurrent = id === workspace.stateVersionId;
+  return html`<b>Serial ${serial}</b> ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`;
+}
+
+/** Who has stored each version, by its ID. A run that no person has started has its title, which names its cause. */
+export async function loadAuthors(
+  request: WorkspacePageRequest,
+  versions: readonly StateVersion[],
+): Promise<ReadonlyMap<string, Html | string>> {
+  const { database, workspace } = request;
+  const ids = versions.flatMap(({ runId }) => runId ?? []);
+  const unattended = (await findRuns(database, ids)).filter(({ creatorTokenId }) => creatorTokenId === null);
+  const wording = await loadWording(request, workspace.organization, triggerMessagesOf(unattended));
+  const titles = new Map(unattended.map((run) => [run.id, wording.title(run)]));
+  const authorOf = ({ runId, createdBy }: StateVersion): Html | string =>
+    runId === null
+      ? createdBy
+      : html`<a href="${runPath(workspace, runId)}">${titles.get(runId) ?? `Run by ${createdBy}`}</a>`;
+  return new Map(versions.map((version) => [version.id, authorOf(version)]));
+}
+
+/** False for the current version, and for a visitor who may not write states. */
+export function restoreButton(
+  request: WorkspacePageRequest,
+  { id, serial }: StateVersion,
+  place: "row" | "page",
+): Html | false {
+  const { workspace, token } = request;
+  if (id === workspace.stateVersionId || !may(token, "write-state", { workspace })) return false;
+  const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
+  const button =
+    place === "row" ? ({ button: "Restore", look: "quiet" } as const) : { button: `Restore serial ${serial}` };
+  const form = { ...button, question, back: `${workspacePath(workspace)}/states` };
+  return apiForm(
+    request,
+    `PATCH /workspaces/${workspace.id}/state-versions`,
+    form,
+    fixedLink(id, "rollback-state-version"),
+  );
+}
