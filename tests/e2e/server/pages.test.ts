@@ -366,8 +366,10 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       const { id } = await server.api("POST", "/runs", resource(attributes, { workspace: own.id }));
       await admin.untilShown("tbody", "Needs approval");
       await server.api("POST", `/runs/${id}/actions/discard`);
-      await until(async () => !/Needs approval|holds the lock/.test(await admin.shown("main")), "the discarded run");
+      await admin.untilShown("tbody tr:first-child", "Discarded");
+      expect(await admin.shown("#notices")).toBe("");
     }
+    await server.api("DELETE", `/workspaces/${own.id}`);
   });
 
   it("says in words who did what, and filters that", async () => {
