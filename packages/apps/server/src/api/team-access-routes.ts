@@ -12,6 +12,13 @@ import {
   valuesOfRight,
 } from "../security/permissions.js";
 import {
+  type Place,
+  type RightAttributes,
+  type RightNames,
+  rightAttributes,
+  rightsAt,
+} from "../security/right-names.js";
+import {
   createTeamAccess,
   deleteTeamAccess,
   findTeamAccess,
@@ -21,7 +28,6 @@ import {
 } from "../store/team-access.js";
 import { linkedId, members, readResource } from "./read-document.js";
 import { link, type Resource } from "./resource.js";
-import { type Place, type RightAttributes, type RightNames, rightAttributes, rightsAt } from "./right-names.js";
 import { send, sendList, sendNothing } from "./send.js";
 
 /** Access to a workspace and to a project differ only in this. */

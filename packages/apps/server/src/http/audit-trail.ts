@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@landform/diagnostics";
-import type { Resource } from "../api/resource.js";
 import type { SettingChanges } from "../database/schema.js";
 import { isId } from "../ids.js";
 import type { TokenRecord } from "../store/tokens.js";
@@ -60,8 +59,15 @@ function isEncrypted(type: string, member: string): boolean {
   return encrypted.includes(member) || (type === "runs" && member === "variables");
 }
 
+interface AnsweredResource {
+  readonly type: string;
+  readonly id: string;
+  readonly attributes: object;
+  readonly relationships?: object;
+}
+
 /** Record the resource that a request is answered with. A new one had no values before. */
-export function noteAnswer(trail: AuditTrail, resource: Resource, isNew: boolean): void {
+export function noteAnswer(trail: AuditTrail, resource: AnsweredResource, isNew: boolean): void {
   const { type, id, attributes, relationships } = resource;
   noteResult(trail, id, attributes);
   const all = Object.entries({ ...attributes, ...relationships });

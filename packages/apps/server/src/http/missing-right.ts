@@ -1,4 +1,3 @@
-import { type Place, rightsAt } from "../api/right-names.js";
 import { organizationOf, type Scope } from "../security/access.js";
 import {
   leastValueThatPermits,
@@ -7,6 +6,7 @@ import {
   type Permission,
   permissionsOfRole,
 } from "../security/permissions.js";
+import { type Place, rightsAt } from "../security/right-names.js";
 
 /** From the least to the greatest. Nobody can issue a token with another role. */
 const issuableRoles = ["read", "plan", "apply", "admin"] as const;

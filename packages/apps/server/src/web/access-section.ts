@@ -1,8 +1,8 @@
 import { html } from "hono/html";
-import type { Place } from "../api/right-names.js";
 import { maySeeTeam } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
 import { accessLevels, type Rights } from "../security/permissions.js";
+import type { Place } from "../security/right-names.js";
 import { listTeamAccess, type TeamAccess } from "../store/team-access.js";
 import { listTeams } from "../store/teams.js";
 import { apiForm, choiceField, deleteButton, fixedLink, hidden, linkField } from "./api-forms.js";

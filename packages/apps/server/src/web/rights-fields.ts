@@ -1,6 +1,6 @@
 import { html } from "hono/html";
-import { type Place, rightsAt } from "../api/right-names.js";
 import { permitsNothing, type Right, type Rights, valuesOfRight } from "../security/permissions.js";
+import { type Place, rightsAt } from "../security/right-names.js";
 import { choiceField, switchField } from "./api-forms.js";
 import type { Html } from "./layout.js";
 

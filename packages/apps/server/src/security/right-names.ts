@@ -1,4 +1,4 @@
-import type { Right } from "../security/permissions.js";
+import type { Right } from "./permissions.js";
 
 /** Rights by their names in the API. */
 export type RightNames = Readonly<Record<string, Right>>;
