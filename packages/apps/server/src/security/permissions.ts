@@ -32,8 +32,7 @@ export const permissions = [...onWorkspace, ...onProject, ...onOrganization] as 
 export type Permission = (typeof permissions)[number];
 
 /** Only a run has `state`, to read the states that are shared with it. A `member` has what its teams have. */
-export const roles = ["member", "state", "read", "plan", "apply", "admin"] as const;
-export type Role = (typeof roles)[number];
+export type Role = "member" | "state" | "read" | "plan" | "apply" | "admin";
 
 const ofProjectReader = ["read-project", "read-variable-sets"] as const;
 
