@@ -85,6 +85,15 @@ describe("load", () => {
     const other = "export function fail() {\n  null.a;\n}";
     expect((await load({ "main.ts": source, "other.ts": other, "broken.ts": "\n\nlet let" })).problems).toEqual([want]);
   });
+
+  it("finds the line of a missing import under Node's default limit of frames", async () => {
+    await load({ "main.ts": "export const startsBabel: boolean = true;" });
+    const { stackTraceLimit } = Error;
+    onTestFinished(() => void Object.assign(Error, { stackTraceLimit }));
+    Error.stackTraceLimit = 10;
+    const { problems } = await load({ "main.ts": "\nimport { a } from './missing';\na();" });
+    expect(problems).toEqual(["Import not found at main.ts:2"]);
+  });
 });
 
 describe("an exception", () => {

@@ -24,7 +24,7 @@ export class Resolver {
     const name = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
     // An optional file that is missing has been looked for all the same.
     if (path.isAbsolute(name)) this.#onRead?.(path.resolve(name));
-    const found = this.#find(name, importer, condition);
+    const found = withLongTraces(() => this.#find(name, importer, condition));
     const file = (isOwnTypeScript(importer) ? sourceOf(found) : undefined) ?? found;
     this.#onRead?.(path.resolve(file));
     return file.replaceAll(path.sep, "/");
@@ -56,6 +56,17 @@ export class Resolver {
     return (
       source ?? fileURLToPath(jiti.esmResolve(name, { conditions: ["node", "node-addons", "module-sync", condition] }))
     );
+  }
+}
+
+/** The resolvers' own frames would push the line of a failed import out of its stack trace. */
+function withLongTraces<T>(action: () => T): T {
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = Math.max(limit, 50);
+  try {
+    return action();
+  } finally {
+    Error.stackTraceLimit = limit;
   }
 }
 
