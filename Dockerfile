@@ -1,6 +1,6 @@
 # docker build -t landform .                          the command, which is also the worker
 # docker build -t landform-server --target server .   the server, as a user without privileges
-FROM node:24-bookworm AS build
+FROM node:26-bookworm AS build
 WORKDIR /source
 COPY . .
 RUN npm ci && npm run release -- --skip-build && unzip -q dist/release/*.zip -d dist/unpacked
@@ -8,7 +8,7 @@ RUN npm ci && npm run release -- --skip-build && unzip -q dist/release/*.zip -d 
 # The base image has Perl, which takes the lock of a local state.
 FROM debian:bookworm-slim AS base
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends ca-certificates git libnss-wrapper libstdc++6 openssh-client tini \
+  && apt-get install -y --no-install-recommends ca-certificates git libatomic1 libnss-wrapper libstdc++6 openssh-client tini \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=build /source/dist/unpacked/landform /usr/local/bin/
 COPY --from=build /source/dist/unpacked/LICENSE.txt /usr/share/doc/landform/

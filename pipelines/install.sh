@@ -46,7 +46,7 @@ if is_release && download "$sums"; then
     echo "$directory" >>"$GITHUB_PATH"
     exit 0
   fi
-  # Intel Macs have no executable, and it does not start without glibc. The package needs only Node.
+  # Intel Macs have no executable, and it does not start without glibc and libatomic. The package needs only Node.
   if download_checked "$package" && tar -xzf "$package" && package/bin/landform version; then
     echo "$directory/package/bin" >>"$GITHUB_PATH"
     exit 0
@@ -55,6 +55,10 @@ fi
 
 if ! command -v npm >/dev/null; then
   echo "::error::No release of landform could be installed, and npm is missing to build one. Name a release's tag in \"uses\", or set up Node first."
+  exit 1
+fi
+if ! problem=$(node "$GITHUB_ACTION_PATH/bin/check-node.js" 2>&1); then
+  echo "::error::$problem No release could be installed, so name a release's tag in \"uses\", or set up a newer Node first."
   exit 1
 fi
 echo "::notice::No release of landform could be installed, so it is built, which takes minutes. Name a release's tag in \"uses\", or put landform into the runner's image."

@@ -1,5 +1,6 @@
 // npm runs this after `npm ci`, before `npm pack`, and twice when it installs from a Git URL: once while it installs the
 // dependencies of its temporary clone, and again when it packs that clone.
+import "../bin/check-node.js";
 import { execFileSync } from "node:child_process";
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from "node:fs";
 import path from "node:path";
@@ -13,7 +14,7 @@ const willBePacked = isTemporaryClone && env._PACOTE_NO_PREPARE_ !== undefined;
 if (!willBePacked) {
   if (!existsSync(path.join(root, "node_modules", "rolldown"))) installBuildTools();
   if (isTemporaryClone) removeGlobalLinkToClone();
-  await import("./build.mjs");
+  await import("./build.ts");
 }
 
 /** `npm install -g` passes `-g` on to the clone, which therefore gets no dependencies. */

@@ -17,5 +17,5 @@ export default async function setup(): Promise<void> {
   const built = statSync(path.join(root, "dist", "main.cjs"), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const inputs = [...sharedInputs(root), ...packages.flatMap(({ sources }) => sources)];
   if (!inputs.some((file) => statSync(file).mtimeMs > built)) return;
-  execFileSync(process.execPath, [path.join(root, "scripts", "build.mjs")], { stdio: ["ignore", "ignore", "inherit"] });
+  execFileSync(process.execPath, [path.join(root, "scripts", "build.ts")], { stdio: ["ignore", "ignore", "inherit"] });
 }

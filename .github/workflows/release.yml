@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - name: Check that the tag names the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
@@ -36,7 +36,7 @@ jobs:
       - name: Run the quickstart with the executable
         run: |
           unzip -q dist/release/*.zip -d dist/unzipped
-          node scripts/quickstart.mjs dist/unzipped/landform*
+          node scripts/quickstart.ts dist/unzipped/landform*
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.os }}
@@ -62,7 +62,7 @@ jobs:
       - name: Collect the files, and write their checksums
         run: |
           mkdir release
-          # Every system builds the package, the extension and the bill of materials. Those of Linux on x64 are
+          # Every system builds the package and the bill of materials. Those of Linux on x64 are
           # preferred, and those of Windows, whose files have no modes, come last.
           shopt -s nullglob
           for file in built/ubuntu-24.04/landform* built/*/landform* built/landform*; do
@@ -79,7 +79,7 @@ jobs:
           BUILDS: ${{ needs.build.result }}
         run: |
           notes="See CHANGELOG.md."
-          [ "$BUILDS" = success ] || notes+=" The build failed on some systems, whose executables are missing."
+          [ "$BUILDS" = success ] || notes+=" The build failed on some systems, whose executables and extensions are missing."
           gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "$notes" release/*
       - uses: actions/attest-build-provenance@v3
         with:

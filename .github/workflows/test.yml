@@ -14,16 +14,11 @@ concurrency:
 
 jobs:
   suite:
-    name: All tests on Node ${{ matrix.node }}
-    strategy:
-      fail-fast: false
-      matrix:
-        # The package supports Node 20, and the executable contains Node 24.
-        node: [20, 24]
+    name: All tests
     runs-on: ubuntu-24.04
     # As root, the tests can install their servers and run the server's jobs as other users.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 120
     steps:
@@ -39,7 +34,6 @@ jobs:
         run: |
           micromamba create -y -q -p /opt/reference -c conda-forge moto flask flask-cors
           ln -s /opt/reference/bin/moto_server /usr/local/bin/
-          npm install -g npm@11
           git config --global --add safe.directory '*'
       - run: .ci/run
 
@@ -49,7 +43,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2025]
-        node: [20, 24, latest]
+        node: [26, latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:

@@ -13,7 +13,7 @@ await build({
   platform: "node",
   // Only inside this repository: the packages as they are written, which need no build.
   conditions: ["landform-source"],
-  target: "node20.19",
+  target: "node26",
   format: "cjs",
   banner: { js: "#!/usr/bin/env node" },
 });

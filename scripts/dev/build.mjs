@@ -4,7 +4,7 @@ import fs from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { stop } from "esbuild";
-import { libraryEntries } from "../workspace.mjs";
+import { libraryEntries } from "../workspace.ts";
 import { bundleName, bundlePackage } from "./bundle-package.mjs";
 
 /** A server that still runs loads further chunks of its build, so the latest ones stay. */

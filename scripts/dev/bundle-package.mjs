@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { build } from "esbuild";
-import { hasBrowserScript, inlineBrowserScripts } from "../browser-scripts.mjs";
-import { hasExample, inlineExamples } from "../inline-examples.mjs";
-import { packageEntries } from "../workspace.mjs";
+import { hasBrowserScript, inlineBrowserScripts } from "../browser-scripts.ts";
+import { hasExample, inlineExamples } from "../inline-examples.ts";
+import { packageEntries } from "../workspace.ts";
 
 /** The name, without `.js`, of the file for a specifier such as `@landform/lang/node`. */
 export function bundleName(specifier) {
@@ -26,7 +26,7 @@ export function bundlePackage(root, { directory, manifest, sources }, outdir) {
     packages: "external",
     format: "esm",
     platform: "node",
-    target: "node20.19",
+    target: "node26",
     sourcemap: true,
     sourcesContent: false,
     logLevel: "error",

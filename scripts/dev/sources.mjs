@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
-import { exampleInputs } from "../inline-examples.mjs";
-import { workspacePackages } from "../workspace.mjs";
+import { exampleInputs } from "../inline-examples.ts";
+import { workspacePackages } from "../workspace.ts";
 
 /** The workspace's packages, each with its source files and a stamp that changes whenever its bundle could. */
 export function stampedPackages(root) {

@@ -13,7 +13,7 @@ const read = (name) => storedAsset(`wrapped/dist/${name}`) ?? wrap(readAsset(`di
 const bundles = { dist: path.join(process.execPath, "dist"), read };
 
 let unpacked;
-// packages/base/system/src/installation.ts and scripts/copy-tools.mjs read this.
+// packages/base/system/src/installation.ts and scripts/copy-tools.ts read this.
 globalThis[Symbol.for("landform.executable")] = {
   file: process.execPath,
   unpackLibrary: () => (unpacked ??= unpackLibrary(build)),

@@ -1,8 +1,8 @@
 // The single executable, as a build of landform that the benchmarks can measure.
 import { cpSync } from "node:fs";
 import path from "node:path";
-import { buildExecutable } from "../../scripts/build-executable.mjs";
-import { executableNode } from "../../scripts/executable-node.mjs";
+import { buildExecutable } from "../../scripts/build-executable.ts";
+import { executableNode } from "../../scripts/executable-node.ts";
 
 /** The executable that `npm run release` would make of `dist`, in the empty directory `scratch`. */
 export async function buildOwnExecutable(root, scratch) {

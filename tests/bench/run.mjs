@@ -7,7 +7,7 @@ import { cpus, tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { buildRelease } from "../../scripts/build-release.mjs";
+import { buildRelease } from "../../scripts/build-release.ts";
 import { median } from "../support/median.mjs";
 import { buildOwnExecutable } from "./builds.mjs";
 import { mainWorkloads, workloads, writeWorkload } from "./workloads.mjs";

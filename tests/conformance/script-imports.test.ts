@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { temporaryDirectory } from "../support/directories.mjs";
 
-const checker = fileURLToPath(new URL("../../scripts/check-script-imports.mjs", import.meta.url));
+const checker = fileURLToPath(new URL("../../scripts/check-script-imports.ts", import.meta.url));
 
 function check(script: string) {
   const directory = temporaryDirectory({ "script.mjs": script, "other.mjs": "export const kept = 1;" }, onTestFinished);

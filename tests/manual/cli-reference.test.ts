@@ -1,7 +1,7 @@
 // @module-tag long
 import path from "node:path";
 import { expect, it } from "vitest";
-import { workspacePackages } from "../../scripts/workspace.mjs";
+import { workspacePackages } from "../../scripts/workspace.ts";
 import { renderCliReference } from "./cli-reference.js";
 import { filesBelow, read, repository } from "./repository.js";
 

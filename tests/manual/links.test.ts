@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { keywords } from "../../docs/site/.vitepress/search-keywords.js";
-import { workspacePackages } from "../../scripts/workspace.mjs";
+import { workspacePackages } from "../../scripts/workspace.ts";
 import { filesBelow, read, repository } from "./repository.js";
 
 const withoutCodeBlocks = (file: string) => read(file).replaceAll(/^ *```.*?^ *```/gms, "");

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { runNpm } from "../../scripts/run-npm.mjs";
+import { runNpm } from "../../scripts/run-npm.ts";
 import { areaNames, root } from "./areas.mjs";
 
 /** The share of each area's mutants that its tests must catch. */

@@ -5,11 +5,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Locator, Page } from "playwright-core";
-import { buildExtension } from "../../scripts/build-extension.mjs";
-import { releaseVersion } from "../../scripts/workspace.mjs";
 import { repository } from "../manual/repository.js";
 import { launchBrowser } from "./browser.js";
-import { releaseFile } from "./release-files.js";
+import { releaseFile, systemFileName } from "./release-files.js";
 import { freePort } from "./servers/ports.mjs";
 
 export const codeServer = process.env.LANDFORM_CODE_SERVER;
@@ -44,7 +42,7 @@ export async function openVsCode(folder: string, options: EditorOptions = {}): P
   const home = mkdtempSync(path.join(tmpdir(), "landform-vscode-"));
   mkdirSync(path.join(home, "data", "User"), { recursive: true });
   writeFileSync(path.join(home, "data/User/settings.json"), JSON.stringify({ ...quietSettings, ...options.settings }));
-  const extension = releaseFile(`landform-${releaseVersion(repository)}.vsix`) ?? (await packExtension(home));
+  const extension = releaseFile(systemFileName("vsix")) ?? packExtension(home);
 
   // conda's code-server starts the `node` in the PATH.
   const program = codeServer ?? "";
@@ -84,10 +82,10 @@ export async function openVsCode(folder: string, options: EditorOptions = {}): P
   return new VsCode(page, home, () => browser.close().finally(stop));
 }
 
-async function packExtension(scratch: string): Promise<string> {
-  const output = path.join(scratch, "landform.vsix");
-  await buildExtension({ root: repository, scratch, output });
-  return output;
+function packExtension(scratch: string): string {
+  const release = path.join(scratch, "release");
+  execFileSync(process.execPath, ["scripts/release.ts", "--skip-build", "--out", release], { cwd: repository });
+  return path.join(release, systemFileName("vsix"));
 }
 
 /** One window. `page` is there for whatever has no method. */

@@ -2,7 +2,7 @@ import path from "node:path";
 import { ProcessExecution, Task, TaskScope, tasks, window } from "vscode";
 import type { LanguageServer } from "./language-server.js";
 import { fileToRun } from "./our-files.js";
-import { commandLine } from "./program.js";
+import { landformProgram } from "./program.js";
 
 /** Run `landform init` in a terminal, in the directory of the open file. */
 export async function initialize(server: LanguageServer): Promise<void> {
@@ -18,7 +18,7 @@ export async function initialize(server: LanguageServer): Promise<void> {
       ? await window.showQuickPick(choices, { placeHolder: "Terraform or OpenTofu?", ignoreFocusOut: true })
       : null;
   if (chosen === undefined) return;
-  const { command, args, env } = commandLine(...(chosen ? [`-dialect=${chosen.dialect}`] : []), "init");
-  const execution = new ProcessExecution(command, args, { cwd: path.dirname(file.fsPath), env });
+  const args = [...(chosen ? [`-dialect=${chosen.dialect}`] : []), "init"];
+  const execution = new ProcessExecution(landformProgram(), args, { cwd: path.dirname(file.fsPath) });
   await tasks.executeTask(new Task({ type: "process" }, TaskScope.Workspace, "init", "landform", execution));
 }

@@ -2,7 +2,7 @@ import { homedir } from "node:os";
 import { commands, EventEmitter, window, workspace } from "vscode";
 import { ExecuteCommandRequest, LanguageClient, State } from "vscode-languageclient/node";
 import { ourFiles } from "./our-files.js";
-import { commandLine, configuredProgram } from "./program.js";
+import { configuredProgram, landformProgram } from "./program.js";
 
 /** The parameters of the notification `landform/plan`. */
 export interface PlanStatus {
@@ -47,10 +47,9 @@ export class LanguageServer {
   }
 
   async #start(): Promise<LanguageClient> {
-    const { command, args, env } = commandLine("lsp");
     // A relative name, and on Windows any name, would otherwise be looked up in the untrusted folder.
-    const options = { env: { ...process.env, ...env }, ...(!workspace.isTrusted && { cwd: homedir() }) };
-    const executable = { command, args, options };
+    const options = workspace.isTrusted ? {} : { cwd: homedir() };
+    const executable = { command: landformProgram(), args: ["lsp"], options };
     const client = new LanguageClient("landform", "Landform", executable, {
       documentSelector: ourFiles,
       outputChannel: this.#log,
@@ -65,15 +64,17 @@ export class LanguageServer {
     client.onNotification("landform/environments", () => this.#environments.fire());
     client.onDidChangeState(({ newState }) => newState === State.Stopped && this.#plans.fire(undefined));
     // The client shows the error itself.
-    await client.start().catch(() => {
-      if (configuredProgram() !== "") void offerSetting();
-    });
+    await client.start().catch(() => void offerSetting());
     return client;
   }
 }
 
 async function offerSetting(): Promise<void> {
-  const message = `"${configuredProgram()} lsp" did not start. Correct the setting landform.path, or empty it to use the server in the extension.`;
+  const advice =
+    configuredProgram() === ""
+      ? "Install the extension's file for this system, which on Linux needs glibc and libatomic. Or install landform, and name it in the setting landform.path."
+      : "Correct the setting landform.path, or empty it to use the server in the extension.";
+  const message = `"${landformProgram()} lsp" did not start. ${advice}`;
   if (await window.showErrorMessage(message, "Open Setting"))
     await commands.executeCommand("workbench.action.openSettings", "landform.path");
 }

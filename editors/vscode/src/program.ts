@@ -1,18 +1,16 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { workspace } from "vscode";
 
-export interface CommandLine {
-  readonly command: string;
-  readonly args: string[];
-  /** What to add to the environment. */
-  readonly env: Record<string, string>;
-}
-
-/** How to run a command of landform: the user's own, or the one in the extension on the editor's Node. */
-export function commandLine(...args: string[]): CommandLine {
-  if (configuredProgram() !== "") return { command: configuredProgram(), args, env: {} };
-  const script = path.join(import.meta.dirname, "server", "bin", "landform");
-  return { command: process.execPath, args: [script, ...args], env: { ELECTRON_RUN_AS_NODE: "1" } };
+/**
+ * The landform to start: the one in the setting, or else the extension's executable. If that is for another system, the
+ * one in the `PATH`. The editor's own Node is too old to run landform.
+ */
+export function landformProgram(): string {
+  if (configuredProgram() !== "") return configuredProgram();
+  const name = process.platform === "win32" ? "landform.exe" : "landform";
+  const contained = path.join(import.meta.dirname, "server", `${process.platform}-${process.arch}`, name);
+  return existsSync(contained) ? contained : name;
 }
 
 /** The setting has the scope `machine`, so VS Code ignores it in a folder's settings. */

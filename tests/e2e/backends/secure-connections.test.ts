@@ -197,17 +197,16 @@ describe("a firewall that drops TLS hellos", () => {
         endpoints: { s3: `https://127.0.0.1:${port}`, sts: `https://127.0.0.1:${port}` },
       }),
   };
-  const program = process.env.LANDFORM_NEWER_NODE;
 
-  it.skipIf(!program).each([
+  it.each([
     { type: "pg", GODEBUG: "", fits: false },
     { type: "pg", GODEBUG: "tlsmlkem=0", fits: true },
     { type: "s3", GODEBUG: "tlsmlkem=0", fits: true },
-  ])("$type with $GODEBUG fits one packet: $fits (needs LANDFORM_NEWER_NODE)", async ({ type, GODEBUG, fits }) => {
+  ])("$type with $GODEBUG fits one packet: $fits", async ({ type, GODEBUG, fits }) => {
     const seen = new Set();
     const port = await startFirewall((size, socket) => seen.add(size <= 1460) && socket.destroy());
     const env = { GODEBUG, AWS_MAX_ATTEMPTS: "1", AWS_EC2_METADATA_DISABLED: "true" };
-    const { stderr } = await sandbox({ "main.tf": blocks[type](port) }).run([landform, "init"], { program, env });
+    const { stderr } = await sandbox({ "main.tf": blocks[type](port) }).run(["init"], { program: landform, env });
     expect([...seen], stderr).toEqual([fits]);
   });
 

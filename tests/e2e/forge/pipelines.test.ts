@@ -1,6 +1,6 @@
 // action.yml, the GitLab template, and the pipelines that the manual builds from them.
 import { execFileSync, spawnSync } from "node:child_process";
-import { appendFileSync, chmodSync, existsSync, mkdirSync, rmSync } from "node:fs";
+import { appendFileSync, chmodSync, existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
@@ -200,10 +200,12 @@ describe.skipIf(process.platform !== "linux" || !["curl", "zip", "unzip"].every(
       if (row.archive === "missing") rmSync(path.join(box.directory, archive));
       if (row.archive === "altered") appendFileSync(path.join(box.directory, archive), "more");
       box.write({ added: "" });
+      mkdirSync(path.join(box.directory, "node"));
+      symlinkSync(process.execPath, path.join(box.directory, "node", "node"));
       const { code, stdout } = await box.run([path.join(root, "pipelines/install.sh")], {
         program: "bash",
         env: {
-          PATH: `${box.directory}/tools:/usr/bin:/bin`,
+          PATH: `${box.directory}/tools:${box.directory}/node:/usr/bin:/bin`,
           GITHUB_ACTION_PATH: root,
           GITHUB_SERVER_URL: `file://${path.dirname(box.directory)}`,
           GITHUB_PATH: path.join(box.directory, "added"),
@@ -229,9 +231,7 @@ describe("the GitLab template", () => {
     expect(apply).toMatchObject({ resource_group: "$[[ inputs.name ]]-apply", interruptible: false });
   });
 
-  const node = process.env.LANDFORM_NEWER_NODE;
-  const canRun =
-    node && ["gitlab-ci-local", "rsync"].every(isOnPath) && spawnSync("unshare", ["-rn", "true"]).status === 0;
+  const canRun = ["gitlab-ci-local", "rsync"].every(isOnPath) && spawnSync("unshare", ["-rn", "true"]).status === 0;
   const request = { CI_PIPELINE_SOURCE: "merge_request_event", CI_COMMIT_BRANCH: "", CI_MERGE_REQUEST_PROJECT_ID: "1" };
   const own = { ...request, CI_MERGE_REQUEST_SOURCE_PROJECT_ID: "1" };
   /** One run serves all cases: each includes the template under its own name, and gives those jobs its variables. The manual's pipeline runs beside them. */
@@ -245,7 +245,7 @@ describe("the GitLab template", () => {
     schedule: { CI_PIPELINE_SOURCE: "schedule" },
   };
 
-  it.skipIf(!canRun)("runs the right jobs (needs gitlab-ci-local, rsync, unshare and a newer Node)", async () => {
+  it.skipIf(!canRun)("runs the right jobs (needs gitlab-ci-local, rsync and unshare)", async () => {
     const [header, body] = gitlabPipeline.replace("/tmp/id-token", "id-token").split("---\n");
     expect(Object.keys(parse(header).spec.inputs)).toEqual(["approve"]);
     const {
@@ -272,7 +272,7 @@ describe("the GitLab template", () => {
     git(box, "commit", "-qm", "Start");
     const program = execFileSync("sh", ["-c", "command -v gitlab-ci-local"], { encoding: "utf8" }).trim();
     const { code, stdout, stderr } = await box.run(
-      ["-rn", node, program, "--force-shell-executor", "--manual=landform-production"],
+      ["-rn", process.execPath, program, "--force-shell-executor", "--manual=landform-production"],
       {
         program: "unshare",
         env: { PATH: `${recorder()}${path.delimiter}${process.env.PATH}`, HOME: box.directory, NO_COLOR: "1" },

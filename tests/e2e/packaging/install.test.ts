@@ -16,7 +16,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { createBundleLoader, wrap } from "../../../bin/launcher.js";
-import { packageDirectory, releaseVersion } from "../../../scripts/workspace.mjs";
+import { packageDirectory, releaseVersion } from "../../../scripts/workspace.ts";
 import { removeDirectory } from "../../support/directories.mjs";
 import {
   itPacksAProvider,
@@ -167,7 +167,7 @@ function gitUrl(): string {
     import "rolldown";
     import { cpSync } from "node:fs";
     cpSync(${JSON.stringify(path.join(root, "dist"))}, "dist", { recursive: true, filter: (file) => !file.endsWith("code-cache") });`;
-  writeFileSync(path.join(clone, "scripts", "build.mjs"), build);
+  writeFileSync(path.join(clone, "scripts", "build.ts"), build);
   git(clone, "init", "--quiet");
   git(clone, "add", ".");
   git(clone, "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--quiet", "-m", "Copy the build");
@@ -202,9 +202,9 @@ function directoryWith(project: string, files: Record<string, string>): string {
   return directory;
 }
 
-function expectLibraryAndCommand({ project, directory, command }: typeof installed, node: string): void {
+function expectLibraryAndCommand({ project, directory, command }: typeof installed): void {
   const here = directoryWith(project, { "program.mjs": program, "infra/main.tf": configuration });
-  const run = (...argv: string[]) => runWith(node, here, ...argv);
+  const run = (...argv: string[]) => runWith(process.execPath, here, ...argv);
   expect(run("program.mjs")).toEqual({ status: 0, stdout: '2 true 2\n{"names":["x","y"]}\n', stderr: "" });
   expect(readdirSync(here)).toEqual(["infra", "program.mjs"]);
   expect(readdirSync(path.join(here, "infra"))).toEqual(
@@ -221,7 +221,7 @@ it("installs from a Git URL, with -g", { timeout: 900_000 }, () => {
   // The bundler chooses the names of the chunks.
   const named = (files: string[]) => files.filter((file) => !/chunks|\..*\.cjs$/.test(file));
   expect(named(other.files)).toEqual(named(installed.files));
-  expectLibraryAndCommand(other, process.execPath);
+  expectLibraryAndCommand(other);
 });
 
 describe("the installed package", () => {
@@ -305,65 +305,56 @@ describe("the installed package", () => {
   it.skipIf(!haveMoto)("has a library that uses an s3 state (needs moto_server)", async () => {
     const bucket = await stateBucket();
     const here = directoryWith(installed.project, { "s3.mjs": s3Program, "remote/main.tf": s3Configuration });
-    // The AWS SDK warns about Node 20.
-    expect(runWith(process.execPath, here, "--no-warnings", "s3.mjs", JSON.stringify(bucket.env))).toEqual(silent);
+    expect(runWith(process.execPath, here, "s3.mjs", JSON.stringify(bucket.env))).toEqual(silent);
     expect(await bucket.state()).toContain('"type": "random_pet"');
   });
 });
 
 const silent = { status: 0, stdout: "", stderr: "" };
 
-for (const [name, node] of [
-  ["this Node", process.execPath],
-  ["Node 24 (needs LANDFORM_NEWER_NODE)", process.env.LANDFORM_NEWER_NODE ?? ""],
-]) {
-  describe.skipIf(node === "")(`the installed package on ${name}`, () => {
-    const runProgram = (source: string) =>
-      runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
+describe("the installed package at work", () => {
+  const node = process.execPath;
+  const runProgram = (source: string) =>
+    runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
 
-    describe("as a command", () => {
-      itWorksWhenInstalled(() => [node, installed.command]);
-    });
-
-    it("runs the library, with its files in the project's directory, and the command, with a code cache", () => {
-      expectLibraryAndCommand(installed, node);
-    });
-
-    it("loads the server, and every part of the library", () => {
-      expect(runWith(node, scratch, installed.command, "server", "-help").stdout).toContain("-dev");
-      expect(runProgram(everyChunk)).toEqual(silent);
-    });
-
-    it("has the provider SDK", () => {
-      expect(runProgram(providerProgram)).toEqual({ ...silent, stdout: "function create\n" });
-    });
-
-    it.skipIf(!hasGo)("runs two projects at once, each with its own plugin (needs Go)", () => {
-      const files = {
-        "two.mjs": twoProjects,
-        "two/a/main.tf": pluginConfiguration,
-        "two/b/main.tf": pluginConfiguration,
-      };
-      const here = directoryWith(installed.project, files);
-      const two = path.join(here, "two");
-      const mirror = path.join(two, "mirror/landform.test/fixtures/world/1.0.0", `${goEnv("GOOS")}_${goEnv("GOARCH")}`);
-      cpSync(plugin(), path.join(mirror, "terraform-provider-world"));
-      for (const each of ["a", "b"]) mkdirSync(path.join(two, each, "world"));
-      expect(runWith(node, here, "two.mjs")).toEqual(silent);
-      expect(readdirSync(here)).toEqual(["two", "two.mjs"]);
-      for (const each of ["a", "b"]) {
-        const { resources } = JSON.parse(readFileSync(path.join(two, each, "terraform.tfstate"), "utf8"));
-        const { attributes } = resources[0].instances[0];
-        expect(attributes.name).toBe(each);
-        expect(readdirSync(path.join(two, each, "world"))).toContain(`${attributes.id}.json`);
-      }
-    });
+  describe("as a command", () => {
+    itWorksWhenInstalled(() => [node, installed.command]);
+    itPacksAProvider(() => [node, installed.command]);
   });
-}
 
-// tests/e2e/typescript/providers.test.ts does this on the Node that runs the tests.
-describe("the installed package on the newest of these, for a provider's author", () => {
-  itPacksAProvider(() => [process.env.LANDFORM_NEWER_NODE ?? process.execPath, installed.command]);
+  it("runs the library, with its files in the project's directory, and the command, with a code cache", () => {
+    expectLibraryAndCommand(installed);
+  });
+
+  it("loads the server, and every part of the library", () => {
+    expect(runWith(node, scratch, installed.command, "server", "-help").stdout).toContain("-dev");
+    expect(runProgram(everyChunk)).toEqual(silent);
+  });
+
+  it("has the provider SDK", () => {
+    expect(runProgram(providerProgram)).toEqual({ ...silent, stdout: "function create\n" });
+  });
+
+  it.skipIf(!hasGo)("runs two projects at once, each with its own plugin (needs Go)", () => {
+    const files = {
+      "two.mjs": twoProjects,
+      "two/a/main.tf": pluginConfiguration,
+      "two/b/main.tf": pluginConfiguration,
+    };
+    const here = directoryWith(installed.project, files);
+    const two = path.join(here, "two");
+    const mirror = path.join(two, "mirror/landform.test/fixtures/world/1.0.0", `${goEnv("GOOS")}_${goEnv("GOARCH")}`);
+    cpSync(plugin(), path.join(mirror, "terraform-provider-world"));
+    for (const each of ["a", "b"]) mkdirSync(path.join(two, each, "world"));
+    expect(runWith(node, here, "two.mjs")).toEqual(silent);
+    expect(readdirSync(here)).toEqual(["two", "two.mjs"]);
+    for (const each of ["a", "b"]) {
+      const { resources } = JSON.parse(readFileSync(path.join(two, each, "terraform.tfstate"), "utf8"));
+      const { attributes } = resources[0].instances[0];
+      expect(attributes.name).toBe(each);
+      expect(readdirSync(path.join(two, each, "world"))).toContain(`${attributes.id}.json`);
+    }
+  });
 });
 
 function plugin(): string {

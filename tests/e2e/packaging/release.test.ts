@@ -15,12 +15,12 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { executableNode } from "../../../scripts/executable-node.mjs";
-import { releaseVersion } from "../../../scripts/workspace.mjs";
+import { executableNode } from "../../../scripts/executable-node.ts";
+import { releaseVersion } from "../../../scripts/workspace.ts";
 import { removeDirectory } from "../../support/directories.mjs";
 import { itPacksAProvider, itUsesAnS3State, itWorksWhenInstalled, newUser } from "../../support/installed-command.js";
 import { repository } from "../../support/library-program.js";
-import { releaseFile } from "../../support/release-files.js";
+import { releaseFile, systemFileName } from "../../support/release-files.js";
 import { RunServer } from "../../support/run-server.js";
 import { isOnPath } from "../../support/servers/loopback.mjs";
 import { havePostgres } from "../../support/servers/postgres.mjs";
@@ -28,7 +28,7 @@ import { followTutorial } from "../../support/tutorial.js";
 
 const version = releaseVersion(repository);
 const release = (...argv: string[]) =>
-  spawnSync(process.execPath, ["scripts/release.mjs", "--skip-build", ...argv], { cwd: repository, encoding: "utf8" });
+  spawnSync(process.execPath, ["scripts/release.ts", "--skip-build", ...argv], { cwd: repository, encoding: "utf8" });
 
 it("refuses to build an executable from what is not Node", () => {
   expect(release("--node", "missing")).toMatchObject({
@@ -47,8 +47,8 @@ it.skipIf(!isOnPath("actionlint"))("has valid workflows (needs actionlint)", () 
 
 const canRelease = isOnPath("unzip") && executableNode().problem === undefined;
 
-describe.skipIf(!canRelease)("a release (needs unzip, and Node 24 or an npm registry)", () => {
-  const archive = `landform_${version}_${process.platform}_${process.arch.replace("x64", "amd64")}.zip`;
+describe.skipIf(!canRelease)("a release (needs unzip, and Node 26 or an npm registry)", () => {
+  const archive = systemFileName("zip");
   let scratch = "";
   const read = (name: string) => readFileSync(path.join(scratch, "release", name));
   const command = () => [path.join(scratch, "landform")] as const;
@@ -65,7 +65,7 @@ describe.skipIf(!canRelease)("a release (needs unzip, and Node 24 or an npm regi
   afterAll(() => removeDirectory(scratch));
 
   it("has the archive, the tarball, the extension and a bill of materials, with their checksums", () => {
-    const names = [`landform-${version}.tgz`, `landform-${version}.vsix`, archive, `landform_${version}_sbom.cdx.json`];
+    const names = [`landform-${version}.tgz`, systemFileName("vsix"), archive, `landform_${version}_sbom.cdx.json`];
     const sums = names.map((name) => `${createHash("sha256").update(read(name)).digest("hex")}  ${name}\n`);
     expect(read(`landform_${version}_SHA256SUMS`).toString()).toBe(sums.join(""));
     const { components } = JSON.parse(read(names[3]).toString());
@@ -79,7 +79,7 @@ describe.skipIf(!canRelease)("a release (needs unzip, and Node 24 or an npm regi
         "vscode-languageclient",
       ]),
     );
-    expect(readFileSync(path.join(scratch, "LICENSE.txt"), "utf8")).toContain("The executable contains Node.js 24.");
+    expect(readFileSync(path.join(scratch, "LICENSE.txt"), "utf8")).toContain("The executable contains Node.js 26.");
   });
 
   itWorksWhenInstalled(command);

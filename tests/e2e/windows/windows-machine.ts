@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { removeDirectory } from "../../support/directories.mjs";
+import { writeWineBuild } from "./wine-build.js";
 
 export const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const isNative = process.platform === "win32";
@@ -49,7 +50,11 @@ export function openWindows() {
     ...(isNative && { HOME: undefined }),
   };
   writeFileSync(path.join(top, "empty.tfrc"), "");
-  if (!isNative) createPrefix(top, env);
+  const installation = isNative ? repository : path.join(top, "landform");
+  if (!isNative) {
+    writeWineBuild(repository, installation);
+    createPrefix(top, env);
+  }
 
   /** Output goes to a file, because Node under wine cannot write to a Unix pipe. */
   function run(program, args, cwd, added = {}) {
@@ -66,10 +71,12 @@ export function openWindows() {
     return { code: status, output: readFileSync(log, "utf8") };
   }
 
-  const command = [windowsPath(windowsNode), windowsPath(path.join(repository, "bin", "landform"))];
+  const command = [windowsPath(windowsNode), windowsPath(path.join(installation, "bin", "landform"))];
   return {
     /** The words that start landform there. */
     command,
+    /** The file of the library's main entry, as Windows spells it. */
+    library: windowsPath(path.join(installation, "dist", "lib", "index.js")),
     /** Build one of the Go fixtures. Without optimization it compiles much sooner. */
     build(name) {
       const program = path.join(top, `${name}.exe`);

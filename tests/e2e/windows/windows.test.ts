@@ -360,7 +360,7 @@ output("child", module("child", { source: "./modules/child" }).path);
   });
 
   it("runs the library on a directory with a drive letter", () => {
-    const library = `file:///${slashed(windowsPath(path.join(repository, "dist", "lib", "index.js")))}`;
+    const library = `file:///${slashed(windows.library)}`;
     const box = windows.directory("library", {
       "infra/child/main.tf": 'output "path" { value = path.module }\n',
       "infra/main.tf":

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { buildRelease, commitOf, lastRelease } from "../../../scripts/build-release.mjs";
+import { buildRelease, commitOf, lastRelease } from "../../../scripts/build-release.ts";
 import { sharedInputs, stampedPackages } from "../../../scripts/dev/sources.mjs";
 import { clients, createLandformClient } from "../../support/deployment/clients.mjs";
 import { isOnPath } from "../../support/servers/loopback.mjs";
@@ -45,7 +45,7 @@ function buildSource() {
   const inputs = [...sharedInputs(root), ...stampedPackages(root).flatMap(({ sources }) => sources)];
   if (inputs.some((file) => statSync(file).mtimeMs > built)) {
     console.error("Building this source");
-    execFileSync(process.execPath, [path.join(root, "scripts", "build.mjs")], {
+    execFileSync(process.execPath, [path.join(root, "scripts", "build.ts")], {
       stdio: ["ignore", "ignore", "inherit"],
     });
   }

@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npx --no -- landform init -backend=false
       - run: npm run check
@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         if: github.event_name != 'merge_group'
@@ -46,7 +46,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/dev" }
@@ -63,7 +63,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/prod" }
@@ -80,7 +80,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/plan" }

@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false, ref: "${{ github.event.pull_request.head.sha }}" }
       - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci && echo "$PWD/node_modules/.bin" >> "$GITHUB_PATH"
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/preview" }

@@ -22,7 +22,7 @@ export {
   ownProgram,
 } from "./installation.js";
 export { ancestorsOf, isWithin } from "./is-within.js";
-export { landformVersion } from "./landform-version.js";
+export { landformVersion, requiredNodeMajor } from "./landform-version.js";
 export { comparablePath, resolveAsStored, storedName } from "./letter-case.js";
 export { located } from "./located.js";
 export { normalizeNames } from "./normalize-names.js";

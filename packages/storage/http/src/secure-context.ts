@@ -1,4 +1,4 @@
-// A bundle of its own (scripts/bundle.mjs), so that choosing the dialect and the command itself share one context.
+// A bundle of its own (scripts/bundle.ts), so that choosing the dialect and the command itself share one context.
 import { createSecureContext, type SecureContext, type SecureContextOptions } from "node:tls";
 
 const mostContexts = 8;

@@ -31,7 +31,7 @@ export function isFamily(entry: CommandEntry | CommandFamily): entry is CommandF
   return "members" in entry;
 }
 
-// Each group is a bundle of its own (scripts/bundle.mjs).
+// Each group is a bundle of its own (scripts/bundle.ts).
 const validate = () => import("../groups/validate.js");
 const planOnly = () => import("../groups/plan.js");
 const operate = () => import("../groups/operate.js");

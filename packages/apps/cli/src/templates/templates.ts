@@ -1,6 +1,6 @@
 import { landformVersion } from "@landform/system";
 
-/** The tracked files of a folder in `examples`, by their paths. scripts/inline-examples.mjs replaces each call. */
+/** The tracked files of a folder in `examples`, by their paths. scripts/inline-examples.ts replaces each call. */
 declare function inlineExample(name: string): Readonly<Record<string, string>>;
 
 /** A project that `landform new` can write. */

@@ -29,7 +29,7 @@ import { variableSetPages } from "./variable-set-pages.js";
 import { workspaceListPage } from "./workspace-list-page.js";
 import { aliasPages, workspacePages } from "./workspace-pages.js";
 
-/** The build replaces the call by the bundled script (scripts/browser-scripts.mjs). */
+/** The build replaces the call by the bundled script (scripts/browser-scripts.ts). */
 declare function inlineBrowserScript(entry: string): string;
 
 /** These need no session. */

@@ -6,7 +6,7 @@ import { renderSummary } from "../summary/render-summary.js";
 import { buildPageData } from "./build-page-data.js";
 import { styles } from "./styles.js";
 
-/** The build replaces the call by the bundled script (scripts/browser-scripts.mjs). */
+/** The build replaces the call by the bundled script (scripts/browser-scripts.ts). */
 declare function inlineBrowserScript(entry: string): string;
 
 const contentPolicy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'";

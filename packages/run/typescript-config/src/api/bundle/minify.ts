@@ -10,6 +10,7 @@ export async function minify({ entry, base, disk }: Trace, external: readonly st
   if (installed === undefined)
     throw new Error('"minify" needs the package esbuild. Run: npm install --save-dev esbuild');
   const { build }: typeof esbuild = createRequire(entry)(installed);
+  // The target is that of users' runtimes, not ours. Another would change their hashes, and so redeploy their functions.
   const buildAs = (format: "esm" | "cjs") =>
     build({
       ...{ entryPoints: [entry], absWorkingDir: path.dirname(entry), external: [...external], logLevel: "silent" },

@@ -1,5 +1,7 @@
+import { isBuiltin } from "node:module";
 import path from "node:path";
 import { type Diagnostic, isRecord, messageOf, type Severity } from "@landform/diagnostics";
+import { requiredNodeMajor } from "@landform/system";
 import type { BuildFailure, Message, Plugin } from "esbuild-wasm";
 
 export interface BundleRequest {
@@ -12,6 +14,25 @@ export interface BundleRequest {
   /** The ES module to write. */
   readonly output: string;
 }
+
+/** A provider runs on the Node of its user, who may not use landform. */
+const nodeCheck = `if (Number.parseInt(process.versions.node, 10) < ${requiredNodeMajor}) {
+  console.error("This provider needs Node ${requiredNodeMajor} or newer, but this is Node " + process.versions.node + ".");
+  process.exit(1);
+}`;
+
+/** Loads Node's modules after `nodeCheck`. An import of a name that an old Node lacks would fail before it. */
+const lateBuiltins: Plugin = {
+  name: "late-builtins",
+  setup(build) {
+    build.onResolve({ filter: /^[^.]+$/ }, ({ path: name, kind }) =>
+      kind === "import-statement" && isBuiltin(name) ? { path: name, namespace: "builtin" } : undefined,
+    );
+    build.onLoad({ filter: /./, namespace: "builtin" }, ({ path: name }) => ({
+      contents: `module.exports = process.getBuiltinModule(${JSON.stringify(name)});`,
+    }));
+  },
+};
 
 /** What bundled CommonJS packages expect. As globals, they cannot collide with the bundle's own names. */
 const commonJsGlobals = `globalThis.require = (await import("node:module")).createRequire(import.meta.url);
@@ -37,11 +58,12 @@ export async function bundleProgram({
       bundle: true,
       platform: "node",
       format: "esm",
+      // An old Node must parse the file to get to the check.
       target: "node20.19",
-      banner: { js: commonJsGlobals },
+      banner: { js: `${nodeCheck}\n${commonJsGlobals}` },
       // Also drops the comments with source paths, so that a release does not depend on where it was built.
       minifyWhitespace: true,
-      plugins: [ownEntries],
+      plugins: [ownEntries, lateBuiltins],
       logLevel: "silent",
     });
     return warnings.map((message) => buildProblem("warning", message));

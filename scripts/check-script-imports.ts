@@ -1,30 +1,32 @@
 // Fails if a benchmark, an oracle or a test helper imports a file or a name that is gone. No compiler checks those scripts,
 // and CI runs few of them. So they are bundled with the packages' sources, and the bundle is discarded.
-// Usage: node scripts/check-script-imports.mjs [FOLDER...]
+// Usage: node scripts/check-script-imports.ts [FOLDER...]
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const folders = process.argv.length > 2 ? process.argv.slice(2) : ["tests/bench", "tests/oracles", "tests/support"];
 const scripts = folders
   .map((folder) => path.resolve(root, folder))
-  .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => path.join(folder, name)))
+  .flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => path.join(folder, name)),
+  )
   .filter((file) => /\.(?:mjs|cjs|ts)$/.test(file) && !file.endsWith(".test.ts"));
 
 const lateImport = /(?:\{([^{}]*)\} = )?await (import|importSource)\(\s*"([^"]+)"/g;
 
 /** A bundler checks only the names of static imports, so this gives one for each late import in `code`. */
-function staticImportsOf(code) {
-  return Array.from(code.matchAll(lateImport), ([, bindings = "", call, name], index) => {
+function staticImportsOf(code: string): string {
+  return Array.from(code.matchAll(lateImport), ([, bindings = "", call, name = ""], index) => {
     const names = bindings.match(/(?<=^\s*|,\s*)\w+/g) ?? [];
     const source = call === "importSource" ? path.join(root, name) : name;
     return `\nexport { ${names.map((each) => `${each} as late${index}_${each}`)} } from ${JSON.stringify(source)};`;
   }).join("");
 }
 
-const plugin = {
+const plugin: Plugin = {
   name: "scripts",
   setup({ onLoad, onResolve }) {
     onLoad({ filter: /\.mjs$/ }, ({ path: file }) => {
@@ -56,6 +58,6 @@ try {
   });
 } catch (error) {
   // esbuild has printed its own errors.
-  if (error.errors === undefined) throw error;
+  if (!(error instanceof Error && "errors" in error)) throw error;
   process.exitCode = 1;
 }

@@ -2,17 +2,24 @@
 // Then it runs the quickstart with the executable that the images get. So one build checks the images and serves the tests.
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import dockerignore from "@balena/dockerignore";
-import { workspacePackages } from "./workspace.mjs";
+import type { Ignore } from "@balena/dockerignore";
+import { workspacePackages } from "./workspace.ts";
+
+// The package's declarations describe a default export that it does not have.
+const dockerignore: (options: { ignorecase: boolean }) => Ignore = createRequire(import.meta.url)(
+  "@balena/dockerignore",
+);
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
-const read = (name) => readFileSync(path.join(root, name), "utf8");
+const read = (name: string): string => readFileSync(path.join(root, name), "utf8");
 const dockerfile = read("Dockerfile").replaceAll("\\\n", "");
-const [, firstStage] = dockerfile.split(/^FROM /m);
-const argumentsIn = (text, pattern) => Array.from(text.matchAll(pattern), ([, argument]) => argument);
+const [, firstStage = ""] = dockerfile.split(/^FROM /m);
+const argumentsIn = (text: string, pattern: RegExp): string[] =>
+  Array.from(text.matchAll(pattern), ([, argument = ""]) => argument);
 
 const context = mkdtempSync(path.join(tmpdir(), "landform-image-"));
 try {
@@ -22,13 +29,14 @@ try {
   for (const step of argumentsIn(firstStage, /^RUN (.+)/gm))
     execFileSync("sh", ["-c", step.replace("npm ci", "npm run prepare")], { cwd: context, stdio: "inherit" });
 
-  const [workdir] = argumentsIn(firstStage, /^WORKDIR (.+)/gm);
+  const [workdir = "/"] = argumentsIn(firstStage, /^WORKDIR (.+)/gm);
   const copied = argumentsIn(dockerfile, /^COPY --from=build (\S+)/gm);
   const results = copied.map((file) => path.join(context, path.relative(workdir, file)));
   const missing = results.find((file) => !existsSync(file));
   if (missing !== undefined) throw new Error(`The images copy ${missing}, which the build has not written.`);
   const executable = results.find((file) => path.basename(file) === "landform");
-  execFileSync(process.execPath, [path.join(root, "scripts", "quickstart.mjs"), executable], { stdio: "inherit" });
+  if (executable === undefined) throw new Error("The images copy no executable.");
+  execFileSync(process.execPath, [path.join(root, "scripts", "quickstart.ts"), executable], { stdio: "inherit" });
 
   rmSync(path.join(root, "dist"), { recursive: true, force: true });
   execFileSync("mv", [path.join(context, "dist"), root]);
@@ -37,7 +45,7 @@ try {
 }
 
 /** npm's links to the workspace's packages are relative, so their copies lead to the packages in the context. */
-function copyDependencies() {
+function copyDependencies(): void {
   const folders = [".", ...workspacePackages(root).map(({ directory }) => directory)];
   for (const modules of folders.map((folder) => path.join(folder, "node_modules"))) {
     if (!existsSync(path.join(root, modules))) continue;
@@ -48,7 +56,7 @@ function copyDependencies() {
 }
 
 /** What Docker would get from a new clone that has the changes of this one. */
-function contextFiles() {
+function contextFiles(): string[] {
   const argv = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const files = execFileSync("git", argv, { cwd: root, encoding: "utf8", maxBuffer: Infinity }).split("\0");
   const present = files.filter((file) => file !== "" && existsSync(path.join(root, file)));

@@ -1,5 +1,13 @@
+import type { BundledPackage } from "./third-party-licenses.ts";
+
+interface Contents {
+  readonly version: string;
+  readonly nodeVersion: string;
+  readonly packages: readonly BundledPackage[];
+}
+
 /** A CycloneDX 1.5 document. `packages` are the npm packages whose code is in the bundles. */
-export function billOfMaterials({ version, nodeVersion, packages }) {
+export function billOfMaterials({ version, nodeVersion, packages }: Contents): object {
   const node = {
     type: "platform",
     name: "node",

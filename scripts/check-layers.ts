@@ -2,8 +2,8 @@
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { folderLayers } from "./folder-layers.mjs";
-import { isOwnPackage, workspacePackages } from "./workspace.mjs";
+import { type FolderLayers, folderLayers } from "./folder-layers.ts";
+import { isOwnPackage, workspacePackages } from "./workspace.ts";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
@@ -13,7 +13,7 @@ const groups = ["base", "language", "plugins", "storage", "run", "repository", "
 /** By a package's name without `@landform/`. The embedded providers count as part of `run`. */
 const packages = new Map(
   workspacePackages(root).map(({ directory, manifest }) => {
-    const [, folder] = directory.split(path.sep);
+    const [, folder = ""] = directory.split(path.sep);
     const group = folder === "providers" ? "run" : folder;
     return [manifest.name.replace("@landform/", ""), { directory, manifest, group }];
   }),
@@ -42,28 +42,37 @@ const serverImports = new Set([
   "http",
 ]);
 
-function checkFolderImport(own, file, { imported, typeOnly }) {
-  const { order, typeImports = [] } = folderLayers[own];
-  const sources = path.join(root, packages.get(own).directory, "src");
-  const inPackage = (name) => path.relative(sources, name).replaceAll(path.sep, "/");
-  const [from, to] = [file, imported].map(inPackage);
+interface FileImport {
+  readonly imported: string;
+  readonly typeOnly: boolean;
+}
+
+function checkFolderImport(
+  sources: string,
+  layers: FolderLayers,
+  file: string,
+  { imported, typeOnly }: FileImport,
+): void {
+  const { order, typeImports = [] } = layers;
+  const inPackage = (name: string): string => path.relative(sources, name).replaceAll(path.sep, "/");
+  const [from, to] = [inPackage(file), inPackage(imported)];
   if (typeOnly && typeImports.some((allowed) => allowed.from === from && allowed.to === to)) return;
-  const [fromPart, toPart] = [from, to].map((name) => partOf(name, order));
-  const rank = (part) => order.findIndex((parts) => parts.includes(part));
+  const [fromPart, toPart] = [partOf(from, order), partOf(to, order)];
+  const rank = (part: string): number => order.findIndex((parts) => parts.includes(part));
   const where = path.relative(root, file);
-  if (rank(fromPart) === -1) problems.push(`${where}: its folder has no layer in scripts/folder-layers.mjs`);
+  if (rank(fromPart) === -1) problems.push(`${where}: its folder has no layer in scripts/folder-layers.ts`);
   else if (toPart !== fromPart && rank(toPart) >= rank(fromPart))
-    problems.push(`${where}: may not import ${to}, by the order in scripts/folder-layers.mjs`);
+    problems.push(`${where}: may not import ${to}, by the order in scripts/folder-layers.ts`);
 }
 
 /** The entry of `order` that a file belongs to: its subfolder, its folder, its own name, or "*". */
-function partOf(file, order) {
-  const [first, ...rest] = file.split("/");
+function partOf(file: string, order: FolderLayers["order"]): string {
+  const [first = "", ...rest] = file.split("/");
   if (order.flat().includes(`${first}/${rest[0]}`)) return `${first}/${rest[0]}`;
   return rest.length > 0 || order.flat().includes(first) ? first : "*";
 }
 
-async function sourcesBelow(directory) {
+async function sourcesBelow(directory: string): Promise<string[]> {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(() => []);
   return entries
     .filter((entry) => entry.isFile() && /(?<!\.d)\.ts$/.test(entry.name) && !entry.parentPath.includes("testdata"))
@@ -71,41 +80,43 @@ async function sourcesBelow(directory) {
 }
 
 /** Static imports and re-exports. Types count too: they are how layers leak. */
-function importsOf(text) {
+function importsOf(text: string): { target: string; typeOnly: boolean }[] {
   // Templates of users' files hold imports too.
   const found = text
     .replaceAll(/=> `import [^`]*`/g, "")
     .matchAll(/^(?:import|export)\b(?<head>[^'"`;]*?\bfrom\s*)?\s*["'](?<target>[^"']+)["']/gm);
-  return [...found].map(({ groups }) => ({ target: groups.target, typeOnly: /^\s*type\b/.test(groups.head ?? "") }));
+  return [...found].map(({ groups }) => ({
+    target: groups?.target ?? "",
+    typeOnly: /^\s*type\b/.test(groups?.head ?? ""),
+  }));
 }
 
-function checkPackageImport(own, file, other) {
+function checkPackageImport(own: string, from: string, file: string, other: string): void {
   const where = path.relative(root, file);
-  if (!packages.has(other)) {
+  const to = packages.get(other)?.group;
+  if (to === undefined) {
     problems.push(`${where}: imports the unknown package ${other}`);
     return;
   }
-  const from = packages.get(own).group;
-  const to = packages.get(other).group;
   if (groups.indexOf(to) > groups.indexOf(from)) problems.push(`${where}: ${from} may not import ${to}/${other}`);
   if (own === "server" && !serverImports.has(other)) problems.push(`${where}: the server may not import ${other}`);
-  packageGraph.get(own).add(other);
+  packageGraph.get(own)?.add(other);
 }
 
-const problems = [];
-const fileGraph = new Map();
-const packageGraph = new Map([...packages.keys()].map((name) => [name, new Set()]));
+const problems: string[] = [];
+const fileGraph = new Map<string, string[]>();
+const packageGraph = new Map([...packages.keys()].map((name) => [name, new Set<string>()]));
 for (const [own, { directory, group }] of packages) {
   if (!groups.includes(group)) problems.push(`${directory}: "${group}" is not one of the groups`);
   const sources = path.join(root, directory, "src");
   for (const file of await sourcesBelow(sources)) {
     if (/\.test(-d)?\.ts$/.test(file)) continue;
-    const edges = [];
+    const edges: string[] = [];
     fileGraph.set(file, edges);
     for (const { target, typeOnly } of importsOf(await readFile(file, "utf8"))) {
       if (!target.startsWith(".")) {
         const other = /^(?:@landform\/|(?=landform(?:\/|$)))([^/]+)/.exec(target)?.[1];
-        if (other !== undefined && other !== own) checkPackageImport(own, file, other);
+        if (other !== undefined && other !== own) checkPackageImport(own, group, file, other);
         continue;
       }
       const imported = path.resolve(path.dirname(file), target.replace(/\.js$/, ".ts"));
@@ -113,7 +124,8 @@ for (const [own, { directory, group }] of packages) {
       if (!imported.startsWith(sources + path.sep))
         problems.push(`${path.relative(root, file)}: imports another package by path`);
       if (!typeOnly) edges.push(imported);
-      if (own in folderLayers) checkFolderImport(own, file, { imported, typeOnly });
+      const layers = folderLayers[own];
+      if (layers !== undefined) checkFolderImport(sources, layers, file, { imported, typeOnly });
     }
   }
 }
@@ -129,26 +141,32 @@ const recursions = [
   { name: "decoding of nested blocks", files: /^packages\/language\/lang\/src\/decode-/ },
 ];
 
+interface Visit {
+  readonly index: number;
+  low: number;
+}
+
 /** Tarjan's algorithm: sets of files, or of packages, that all reach each other. */
-function cyclesIn(edges) {
-  const index = new Map();
-  const low = new Map();
-  const stack = [];
-  const cycles = [];
-  const visit = (file) => {
-    index.set(file, index.size);
-    low.set(file, index.get(file));
+function cyclesIn(edges: ReadonlyMap<string, Iterable<string>>): string[][] {
+  /** By file: when it was visited, and the earliest visit on the stack that it reaches. */
+  const visits = new Map<string, Visit>();
+  const stack: string[] = [];
+  const cycles: string[][] = [];
+  const visit = (file: string): Visit => {
+    const own = { index: visits.size, low: visits.size };
+    visits.set(file, own);
     stack.push(file);
     for (const next of edges.get(file) ?? []) {
       if (!edges.has(next)) continue;
-      if (!index.has(next)) visit(next);
-      if (stack.includes(next)) low.set(file, Math.min(low.get(file), low.get(next)));
+      const { low } = visits.get(next) ?? visit(next);
+      if (stack.includes(next)) own.low = Math.min(own.low, low);
     }
-    if (low.get(file) !== index.get(file)) return;
+    if (own.low !== own.index) return own;
     const members = stack.splice(stack.indexOf(file));
     if (members.length > 1) cycles.push(members);
+    return own;
   };
-  for (const file of edges.keys()) if (!index.has(file)) visit(file);
+  for (const file of edges.keys()) if (!visits.has(file)) visit(file);
   return cycles;
 }
 

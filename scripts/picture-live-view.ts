@@ -1,17 +1,23 @@
 // Makes docs/images/live-view.png from a real `apply -all` in a terminal emulator. Its objects only wait.
-// Usage: npm run build && node scripts/picture-live-view.mjs
+// Usage: npm run build && node scripts/picture-live-view.ts
 // Needs `chromium-headless-shell` or the Chromium that LANDFORM_BROWSER names, and util-linux's `script`.
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import type { IBufferLine } from "@xterm/headless";
 import { chromium } from "playwright-core";
 import { temporaryDirectory } from "../tests/support/directories.mjs";
 import { startInTerminal } from "../tests/support/terminal.mjs";
 
-const inRepository = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
+interface Cell {
+  readonly text: string;
+  readonly isBold: boolean;
+}
+
+const inRepository = (file: string): string => fileURLToPath(new URL(`../${file}`, import.meta.url));
 const landform = inRepository("bin/landform");
-const waits = (name, seconds, more = "") =>
+const waits = (name: string, seconds: number, more = ""): string =>
   `resource "time_sleep" "${name}" {\n  create_duration = "${seconds}s"\n  ${more}\n}\n`;
-const calls = (name) => `module "${name}" { source = "../modules/${name}" }\n`;
+const calls = (name: string): string => `module "${name}" { source = "../modules/${name}" }\n`;
 const cwd = temporaryDirectory({
   "app/main.tf": waits("certificate", 60) + waits("queue", 3) + calls("web"),
   "data/main.tf": calls("database"),
@@ -21,24 +27,27 @@ const cwd = temporaryDirectory({
 });
 
 /** The screen from the first closing line on, as rows of cells. */
-async function screenDuringApply() {
+async function screenDuringApply(): Promise<Cell[][]> {
   await startInTerminal([landform, "init", "-all"], { cwd }).ended;
   const session = startInTerminal([landform, "apply", "-all", "-auto-approve"], { cwd, columns: 100, rows: 30 });
   await session.sees(/running, 14s/);
   const { active } = session.terminal.buffer;
-  const lines = Array.from({ length: active.baseY + active.cursorY }, (_, index) => active.getLine(index));
+  const lines = Array.from({ length: active.baseY + active.cursorY }, (_, index) => active.getLine(index)).filter(
+    (line) => line !== undefined,
+  );
   const rows = lines.slice(lines.findIndex((line) => line.translateToString().includes("complete"))).map(cellsOf);
   session.type("\u0003");
   await session.ended;
   return rows;
 }
 
-function cellsOf(line) {
+function cellsOf(line: IBufferLine): Cell[] {
   const cells = Array.from({ length: line.length }, (_, column) => line.getCell(column));
-  return cells.map((cell) => ({ text: cell.getChars() || " ", isBold: cell.isBold() !== 0 }));
+  return cells.map((cell) => ({ text: cell?.getChars() || " ", isBold: Boolean(cell?.isBold()) }));
 }
 
-const htmlOf = ({ text, isBold }) => (isBold ? `<b>&#${text.codePointAt(0)};</b>` : `&#${text.codePointAt(0)};`);
+const htmlOf = ({ text, isBold }: Cell): string =>
+  isBold ? `<b>&#${text.codePointAt(0)};</b>` : `&#${text.codePointAt(0)};`;
 const screen = (await screenDuringApply()).map((cells) => cells.map(htmlOf).join("")).join("\n");
 const style = "display: inline-block; padding: 18px; background: #1b1f27; color: #dde3ec; font: 14px/1.45 monospace";
 const executablePath = execFileSync("which", [process.env.LANDFORM_BROWSER ?? "chromium-headless-shell"], {

@@ -2,12 +2,13 @@
 // each large library is bundled alone, so a command loads one file with only the code that its group can reach.
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { build } from "rolldown";
+import { build, type InputOptions, type OutputOptions, type Plugin, type RolldownOutput } from "rolldown";
 import { minify } from "rolldown/utils";
-import { browserScripts } from "./browser-scripts.mjs";
-import { toolFiles, typeScriptFile } from "./copy-tools.mjs";
-import { inlinedExamples } from "./inline-examples.mjs";
-import { libraryEntries } from "./workspace.mjs";
+import { browserScripts } from "./browser-scripts.ts";
+import { toolFiles, typeScriptFile } from "./copy-tools.ts";
+import { inlinedExamples } from "./inline-examples.ts";
+import { libraryNodeCheck, librarySyntax, writeNodeCheck } from "./library-node-check.ts";
+import { libraryEntries } from "./workspace.ts";
 
 /** Libraries that few commands need. All groups share one copy. */
 const libraries = [
@@ -51,14 +52,14 @@ const vendors = {
 const optionalPackages = ["cpu-features", "pg-native", /\.node$/];
 
 /** These parts of @vercel/nft find the add-ons of packages. `bundle` copies packages whole, and never traces one. */
-const withoutAddOnFinders = {
+const withoutAddOnFinders: Plugin = {
   name: "without-add-on-finders",
   resolveId: { filter: { id: /^@mapbox\/node-pre-gyp$|\/binary-locators$/ }, handler: () => "empty:add-on-finder" },
   load: { filter: { id: /^empty:/ }, handler: () => "module.exports = { pregyp: { find: () => undefined } };" },
 };
 
 /** secretlint loads a copy of node-forge to open `.p12` files. Only texts are scanned here. */
-const withoutKeyFileReader = {
+const withoutKeyFileReader: Plugin = {
   name: "without-key-file-reader",
   resolveDynamicImport: (id, importer) =>
     importer?.includes("secretlint-rule-preset") && id.startsWith("./") ? "empty:key-file-reader" : null,
@@ -68,7 +69,7 @@ const common = {
   platform: "node",
   resolve: { conditionNames: ["landform-source", "node", "default"] },
   external: optionalPackages,
-  transform: { target: "node20.19" },
+  transform: { target: "node26" },
   plugins: [browserScripts, inlinedExamples, withoutAddOnFinders, withoutKeyFileReader],
   preserveEntrySignatures: "allow-extension",
   // What one entry loads on demand, another may need from the start.
@@ -76,21 +77,35 @@ const common = {
   onLog(level, log, report) {
     report(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log);
   },
-};
+} satisfies InputOptions;
+
+interface Folders {
+  readonly root: string;
+  readonly outdir: string;
+}
 
 /**
  * Write the library's entries as ES modules into `outdir/lib`, and return the paths of the modules in them. The entries
  * share chunks, so each class exists once.
  */
-export async function bundleLibrary(root, outdir) {
+export async function bundleLibrary(root: string, outdir: string): Promise<string[]> {
   const tools = [typeScriptFromLibrary, toolsFromLibrary];
   const built = await build({
     ...common,
     cwd: root,
     input: Object.fromEntries(libraryEntries(root)),
     // Bundled CommonJS libraries mention it; ssh2 only does so for a program on Windows that is not shipped.
-    transform: { ...common.transform, define: { __dirname: "import.meta.dirname" } },
-    plugins: [...common.plugins, ...tools, minifiedThirdParties, webCryptoOnly, bufferAlloc, awsHome, rareCurves],
+    transform: { target: librarySyntax, define: { __dirname: "import.meta.dirname" } },
+    plugins: [
+      ...common.plugins,
+      libraryNodeCheck,
+      ...tools,
+      minifiedThirdParties,
+      webCryptoOnly,
+      bufferAlloc,
+      awsHome,
+      rareCurves,
+    ],
     output: {
       dir: path.join(outdir, "lib"),
       format: "esm",
@@ -100,20 +115,19 @@ export async function bundleLibrary(root, outdir) {
       comments: { legal: true, annotation: false, jsdoc: false },
     },
   });
+  await writeNodeCheck(path.join(outdir, "lib"));
   return modulesIn(built);
 }
 
 /** Write the command line's bundles into `outdir`, and return the paths of the modules in them. */
-export async function bundleCommandLine(root, outdir) {
+export async function bundleCommandLine(root: string, outdir: string): Promise<string[]> {
   const sources = path.join(root, "packages", "apps", "cli", "src");
   const groups = await readdir(path.join(sources, "groups"));
-  const entries = [
-    ["main", path.join(sources, "main.ts")],
-    ...groups.map((file) => [path.basename(file, ".ts"), path.join(sources, "groups", file)]),
-    ...libraries.map((name) => [name, name]),
-    ...Object.entries(sharedModules).map(([name, folder]) => [name, path.join(root, folder, `${name}.ts`)]),
-  ];
-  const imported = new Set();
+  const entries = new Map([["main", path.join(sources, "main.ts")]]);
+  for (const file of groups) entries.set(path.basename(file, ".ts"), path.join(sources, "groups", file));
+  for (const name of libraries) entries.set(name, name);
+  for (const [name, folder] of Object.entries(sharedModules)) entries.set(name, path.join(root, folder, `${name}.ts`));
+  const imported = new Set<string>();
   const plugins = [
     vendorBundles(imported),
     plainDefaultImports,
@@ -121,9 +135,9 @@ export async function bundleCommandLine(root, outdir) {
     plainGroupImports(groups),
     typeScriptFromBundle,
   ];
-  const modules = [];
+  const modules: string[] = [];
   // Each build holds its own copy of the module graph, so running them together would take gigabytes.
-  for (const [name, entry] of entries) modules.push(...modulesIn(await bundle(name, entry, { root, outdir, plugins })));
+  for (const [name, entry] of entries) modules.push(...modulesIn(await bundle(name, entry, plugins, { root, outdir })));
   for (const [vendor, pattern] of Object.entries(vendors)) {
     const specifiers = [...imported].filter((specifier) => pattern.test(specifier)).sort();
     modules.push(...modulesIn(await bundleVendor(vendor, specifiers, { root, outdir })));
@@ -131,11 +145,11 @@ export async function bundleCommandLine(root, outdir) {
   return modules;
 }
 
-function modulesIn({ output }) {
-  return output.flatMap((chunk) => chunk.moduleIds ?? []);
+function modulesIn({ output }: RolldownOutput): string[] {
+  return output.flatMap((chunk) => (chunk.type === "chunk" ? chunk.moduleIds : []));
 }
 
-const commonJs = {
+const commonJs: OutputOptions = {
   format: "cjs",
   entryFileNames: "[name].cjs",
   // The launcher compiles bundles as scripts, in which `import()` has no meaning.
@@ -148,7 +162,12 @@ const commonJs = {
 };
 
 /** `NAME.cjs` gets all that `entry` imports statically; what it imports with `import()` goes to `NAME.CHUNK.cjs`. */
-function bundle(name, entry, { root, outdir, plugins }) {
+function bundle(
+  name: string,
+  entry: string,
+  plugins: readonly Plugin[],
+  { root, outdir }: Folders,
+): Promise<RolldownOutput> {
   return build({
     ...common,
     cwd: root,
@@ -163,7 +182,11 @@ function bundle(name, entry, { root, outdir, plugins }) {
   });
 }
 
-function bundleVendor(vendor, specifiers, { root, outdir }) {
+function bundleVendor(
+  vendor: string,
+  specifiers: readonly string[],
+  { root, outdir }: Folders,
+): Promise<RolldownOutput> {
   return build({
     ...common,
     cwd: root,
@@ -178,36 +201,39 @@ function bundleVendor(vendor, specifiers, { root, outdir }) {
   });
 }
 
-function vendorBundleName(specifier) {
+function vendorBundleName(specifier: string): string {
   return `vendor.${specifier.replace("@", "").replaceAll("/", "-")}`;
 }
 
 /** Adds each vendor's specifier that the code imports to `imported`. */
-function vendorBundles(imported) {
+function vendorBundles(imported: Set<string>): Plugin {
   return {
     name: "vendor-bundles",
     resolveId: {
       filter: { id: [...Object.values(vendors), toolPattern] },
       handler(specifier) {
         imported.add(specifier);
-        return { id: `./${toolFiles[specifier] ?? `${vendorBundleName(specifier)}.cjs`}`, external: true };
+        return { id: `./${toolFiles.get(specifier) ?? `${vendorBundleName(specifier)}.cjs`}`, external: true };
       },
     },
   };
 }
 
-const toolPattern = new RegExp(`^(${Object.keys(toolFiles).join("|")})$`);
+const toolPattern = new RegExp(`^(${[...toolFiles.keys()].join("|")})$`);
 
 /** The library has its own chunks of the vendors' code, but shares the command line's copies of the tools. */
-const toolsFromLibrary = {
+const toolsFromLibrary: Plugin = {
   name: "tools-from-library",
-  resolveId: { filter: { id: toolPattern }, handler: (name) => ({ id: `dist:${toolFiles[name]}`, external: true }) },
+  resolveId: {
+    filter: { id: toolPattern },
+    handler: (name) => ({ id: `dist:${toolFiles.get(name)}`, external: true }),
+  },
   renderChunk: (code, { fileName }) =>
     code.replaceAll('"dist:vendor.', `"${"../".repeat(fileName.split("/").length)}vendor.`),
 };
 
 /** The loader needs TypeScript in the middle of a `require`, so it cannot use `import()`. `loading` replaces its call. */
-function typeScriptFrom(loading) {
+function typeScriptFrom(loading: string): Plugin {
   const call = 'createRequire(import.meta.url)("typescript")';
   return {
     name: "typescript-from-dist",
@@ -223,24 +249,28 @@ const typeScriptFromBundle = typeScriptFrom(`require("./${typeScriptFile}")`);
 const typeScriptFromLibrary = typeScriptFrom(`createRequire(import.meta.url)("dist:${typeScriptFile}")`);
 
 /** Our own code in the library stays readable, for users' stack traces. */
-const minifiedThirdParties = {
+const minifiedThirdParties: Plugin = {
   name: "minified-third-parties",
   async renderChunk(code, { fileName, modules }) {
     const theirs = Object.entries(modules).filter(([id]) => id.includes("node_modules"));
     if (theirs.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) < code.length * 0.75) return null;
     const keepNames = { function: true, class: true };
-    const options = { module: true, compress: false, mangle: { keepNames }, codegen: { legalComments: "inline" } };
-    const result = await minify(fileName, code, options);
-    if (result.errors.length > 0) this.error(`${fileName}: ${result.errors[0].message}`);
+    const result = await minify(fileName, code, {
+      module: true,
+      compress: false,
+      mangle: { keepNames },
+      codegen: { legalComments: "inline" },
+    });
+    if (result.errors[0] !== undefined) this.error(`${fileName}: ${result.errors[0].message}`);
     return result.code;
   },
 };
 
 /** The server has a folder `groups` too, which holds no bundles. */
-const isServersGroup = (specifier, importer = "") =>
+const isServersGroup = (specifier: string, importer = ""): boolean =>
   specifier.includes("/groups/") && /[\\/]packages[\\/]apps[\\/]server[\\/]/.test(importer);
 
-const otherBundles = {
+const otherBundles: Plugin = {
   name: "other-bundles",
   resolveId: {
     filter: {
@@ -258,7 +288,7 @@ const otherBundles = {
 };
 
 /** For a default import, the bundler would copy every member of Node's module at each start. */
-const plainDefaultImports = {
+const plainDefaultImports: Plugin = {
   name: "plain-default-imports",
   transform: {
     filter: { id: /\.ts$/, code: /^import (path|process|tls) from/m },
@@ -269,7 +299,7 @@ const plainDefaultImports = {
 };
 
 /** The first use of `performance` loads a dozen of Node's modules. Our code only compares readings of this clock. */
-const uptimeClock = {
+const uptimeClock: Plugin = {
   name: "uptime-clock",
   transform: {
     // Before scripts for browsers are inlined, which have no `process`.
@@ -280,14 +310,14 @@ const uptimeClock = {
 };
 
 /** For `import()`, the bundler would copy the hundreds of exports of a group's bundle. It needs no default export. */
-function plainGroupImports(groups) {
+function plainGroupImports(groups: readonly string[]): Plugin {
   const names = groups.map((file) => path.basename(file, ".ts")).join("|");
   const wrapped = new RegExp(String.raw`(?:[\w$]+\.)?__toESM\((require\("\./(?:${names})\.cjs"\)), 1\)`, "g");
   return { name: "plain-group-imports", renderChunk: (code) => code.replace(wrapped, "$1") };
 }
 
 /** bcryptjs asks for Node's crypto where there is no Web Crypto, which every Node we run on has: we do not load both. */
-const webCryptoOnly = {
+const webCryptoOnly: Plugin = {
   name: "web-crypto-only",
   resolveId: {
     filter: { id: /^crypto$/ },
@@ -297,7 +327,7 @@ const webCryptoOnly = {
 };
 
 /** seek-bzip makes its buffers in an old way, of which Node warns outside of node_modules. */
-const bufferAlloc = {
+const bufferAlloc: Plugin = {
   name: "buffer-alloc",
   transform: {
     filter: { id: /\/seek-bzip\/lib\/\w+\.js$/ },
@@ -306,7 +336,7 @@ const bufferAlloc = {
 };
 
 /** OpenPGP.js loads its helper for Brainpool and secp256k1 keys in a way that a bundler cannot follow. */
-const rareCurves = {
+const rareCurves: Plugin = {
   name: "rare-curves",
   transform: {
     filter: { id: /[/\\]openpgp[/\\]dist[/\\]/ },
@@ -325,7 +355,7 @@ const rareCurves = {
  * On Windows the AWS CLI and the SDK for Go keep single sign-on tokens below `USERPROFILE`. This SDK prefers `HOME`, and has no
  * option for it.
  */
-const awsHome = {
+const awsHome: Plugin = {
   name: "aws-home",
   transform: {
     filter: { id: /@smithy[/\\]/, code: "const getHomeDir =" },

@@ -1,9 +1,14 @@
+export interface FolderLayers {
+  readonly order: readonly (readonly string[])[];
+  readonly typeImports?: readonly { readonly from: string; readonly to: string }[];
+}
+
 /**
  * The folders of the packages that have several subjects, from the bottom up. A folder imports only from earlier lines,
  * types included. A name with ".ts" is a file beside `index.ts`, and "*" stands for all such files that are not listed.
  * `typeImports` are the exceptions.
  */
-export const folderLayers = {
+export const folderLayers: Readonly<Record<string, FolderLayers>> = {
   backends: {
     // A backend can hand out its remote workspace, whose type includes the API client. The interface only passes it on,
     // and a copy of the client's type below `tfe` would have to be kept in step with the class.

@@ -25,7 +25,7 @@ const commands = [
 ];
 
 /** Fill `installation/dist/code-cache` for the Node.js executable `node`. */
-export async function warmCodeCache(installation, node) {
+export async function warmCodeCache(installation: string, node: string): Promise<void> {
   const cwd = await mkdtemp(path.join(tmpdir(), "landform-build-"));
   try {
     await cp(quickstart, cwd, { recursive: true });

@@ -1,21 +1,29 @@
 // Makes one executable from a Node.js binary and the built `dist` (docs/contributing/design/packaging.md).
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { inject } from "postject";
 import { build } from "rolldown";
 import { wrap } from "../bin/launcher.js";
-import { sentinelFuse } from "./executable-node.mjs";
-import { warmCodeCache } from "./warm-code-cache.mjs";
+import type { NodeBinary } from "./executable-node.ts";
+import { warmCodeCache } from "./warm-code-cache.ts";
+
+interface ExecutableRequest {
+  readonly installation: string;
+  readonly node: NodeBinary;
+  readonly scratch: string;
+  readonly output: string;
+}
+
+type Assets = Map<string, Buffer | string>;
 
 /** V8 copies a code cache whose address is not a multiple of this. */
 const alignment = 8;
 
 /** Write `output`. `installation` is an unpacked package, and `scratch` an empty directory: both are changed. */
-export async function buildExecutable({ installation, node, scratch, output }) {
+export async function buildExecutable({ installation, node, scratch, output }: ExecutableRequest): Promise<void> {
   await warmCodeCache(installation, node.file);
   const main = path.join(scratch, "main.cjs");
   await build({
@@ -25,27 +33,21 @@ export async function buildExecutable({ installation, node, scratch, output }) {
     output: { file: main, format: "cjs", strict: true, minify: true },
   });
   const assets = writeAssets(assetsOf(installation), scratch);
-  const settings = { main: "main.cjs", output: "blob", disableExperimentalSEAWarning: true, assets };
+  const settings = { main: "main.cjs", output, disableExperimentalSEAWarning: true, assets };
   writeFileSync(path.join(scratch, "sea.json"), JSON.stringify(settings));
-  execFileSync(node.file, ["--experimental-sea-config", "sea.json"], { cwd: scratch, stdio: "pipe" });
-
-  cpSync(node.file, output);
-  chmodSync(output, 0o755);
-  if (node.platform === "darwin") execFileSync("codesign", ["--remove-signature", output]);
-  const blob = readFileSync(path.join(scratch, "blob"));
-  await inject(output, "NODE_SEA_BLOB", blob, { sentinelFuse, machoSegmentName: "NODE_SEA" });
+  execFileSync(node.file, ["--build-sea", "sea.json"], { cwd: scratch, stdio: "pipe" });
   alignFiles(output, readFileSync(path.join(scratch, "files")));
   // macOS on ARM runs no program without a signature, but accepts one that names nobody.
-  if (node.platform === "darwin") execFileSync("codesign", ["--sign", "-", output]);
+  if (node.platform === "darwin") execFileSync("codesign", ["--force", "--sign", "-", output]);
 }
 
 /**
  * Join `contents` into one file with an index. At each start Node reads the header of every asset, and with a thousand
  * assets that would bring most of them into memory.
  */
-function writeAssets(contents, scratch) {
-  const index = {};
-  const parts = [];
+function writeAssets(contents: Assets, scratch: string): Record<string, string> {
+  const index: Record<string, [offset: number, length: number]> = {};
+  const parts: Buffer[] = [];
   let offset = 0;
   for (const [name, content] of contents) {
     const bytes = Buffer.from(content);
@@ -60,7 +62,7 @@ function writeAssets(contents, scratch) {
 }
 
 /** Node puts an asset at any address. Move the content of `files` into its spare end, and store the distance in its first byte. */
-function alignFiles(output, files) {
+function alignFiles(output: string, files: Buffer): void {
   const bytes = readFileSync(output);
   const start = bytes.indexOf(files);
   if (start === -1) throw new Error("The executable does not contain its files.");
@@ -71,12 +73,12 @@ function alignFiles(output, files) {
 }
 
 /** The content of each asset by its name, as the scripts in `executable` expect them. */
-function assetsOf(installation) {
-  const read = (name) => readFileSync(path.join(installation, name));
+function assetsOf(installation: string): Assets {
+  const read = (name: string): Buffer => readFileSync(path.join(installation, name));
   const built = filesBelow(installation, "dist");
   const caches = built.filter((name) => name.startsWith("dist/code-cache/"));
   if (caches.length === 0) throw new Error("The built command does not run with this Node.js.");
-  const assets = new Map(caches.map((name) => [`code-cache/${path.posix.basename(name)}`, read(name)]));
+  const assets: Assets = new Map(caches.map((name) => [`code-cache/${path.posix.basename(name)}`, read(name)]));
 
   const files = ["package.json", ...built.filter((name) => !caches.includes(name))];
   const library = files.filter((name) =>
@@ -90,13 +92,13 @@ function assetsOf(installation) {
     if (isEveryday) assets.set(`wrapped/${name}`, wrap(content));
     else assets.set(`${name}.gz`, gzipSync(content));
   }
-  const { version } = JSON.parse(read("package.json"));
+  const { version } = JSON.parse(read("package.json").toString());
   return assets
     .set("library.json", JSON.stringify(library))
     .set("build", `${version}-${digest.digest("hex").slice(0, 16)}`);
 }
 
-function filesBelow(installation, directory) {
+function filesBelow(installation: string, directory: string): string[] {
   return readdirSync(path.join(installation, directory), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.relative(installation, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"))
@@ -104,7 +106,7 @@ function filesBelow(installation, directory) {
 }
 
 /** The terms of Node.js and of the libraries in it, which its archives and packages put near the binary. */
-export function nodeLicense(node) {
+export function nodeLicense(node: NodeBinary): string {
   const places = ["LICENSE", "../LICENSE", "../share/doc/nodejs/LICENSE", "../share/doc/nodejs/copyright"];
   const file = places.map((place) => path.resolve(path.dirname(node.file), place)).find(existsSync);
   return file === undefined

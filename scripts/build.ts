@@ -2,11 +2,11 @@
 import { rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundleCommandLine, bundleLibrary } from "./bundle.mjs";
-import { copyTools } from "./copy-tools.mjs";
-import { writeDeclarations } from "./declarations.mjs";
-import { writeThirdPartyLists } from "./third-party-licenses.mjs";
-import { warmCodeCache } from "./warm-code-cache.mjs";
+import { bundleCommandLine, bundleLibrary } from "./bundle.ts";
+import { copyTools } from "./copy-tools.ts";
+import { writeDeclarations } from "./declarations.ts";
+import { writeThirdPartyLists } from "./third-party-licenses.ts";
+import { warmCodeCache } from "./warm-code-cache.ts";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const dist = path.join(root, "dist");

@@ -4,16 +4,24 @@ import path from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 import { minify } from "rolldown/utils";
 
+type Read = (file: string, replacements?: Readonly<Record<string, string>>) => Promise<string>;
+
+const jitiFile = "vendor.jiti.cjs";
+const esbuildFile = "vendor.esbuild.cjs";
+
 /** The file in `dist` that stands for each package. */
-export const toolFiles = { jiti: "vendor.jiti.cjs", "esbuild-wasm": "vendor.esbuild.cjs" };
+export const toolFiles: ReadonlyMap<string, string> = new Map([
+  ["jiti", jitiFile],
+  ["esbuild-wasm", esbuildFile],
+]);
 
 export const typeScriptFile = "vendor.typescript.cjs";
 
 /** Write the tools into `outdir`, and return the paths that were read. */
-export async function copyTools(root, outdir) {
-  const sources = [];
+export async function copyTools(root: string, outdir: string): Promise<string[]> {
+  const sources: string[] = [];
   /** Fails if a new release of the package lacks a text that is to be replaced. */
-  const read = async (file, replacements = {}) => {
+  const read: Read = async (file, replacements = {}) => {
     const source = path.join(root, "node_modules", file);
     sources.push(source);
     let code = await readFile(source, "utf8");
@@ -24,13 +32,13 @@ export async function copyTools(root, outdir) {
     return code;
   };
   const files = {
-    [toolFiles.jiti]: await read("jiti/lib/jiti.cjs", {
+    [jitiFile]: await read("jiti/lib/jiti.cjs", {
       "../dist/jiti.cjs": "./vendor.jiti-core.cjs",
       "../dist/babel.cjs": "./vendor.jiti-babel.cjs",
     }),
     "vendor.jiti-core.cjs": await read("jiti/dist/jiti.cjs"),
     "vendor.jiti-babel.cjs": await read("jiti/dist/babel.cjs"),
-    [toolFiles["esbuild-wasm"]]: await read("esbuild-wasm/lib/main.js", {
+    [esbuildFile]: await read("esbuild-wasm/lib/main.js", {
       // The original starts the `node` on the PATH, and there may be none.
       "var esbuildCommandAndArgs = () => {": `var esbuildCommandAndArgs = () =>
   [globalThis[Symbol.for("landform.executable")]?.file ?? process.execPath, [path2.join(__dirname, "vendor.esbuild-service.cjs")]];
@@ -46,17 +54,17 @@ var unusedCommandAndArgs = () => {`,
   return sources;
 }
 
-async function minified(source) {
+async function minified(source: string): Promise<string> {
   const { code, errors } = await minify(typeScriptFile, source, {
     compress: false,
     codegen: { legalComments: "inline" },
   });
-  if (errors.length > 0) throw new Error(`${typeScriptFile}: ${errors[0].message}`);
+  if (errors[0] !== undefined) throw new Error(`${typeScriptFile}: ${errors[0].message}`);
   return code;
 }
 
 /** esbuild's program, with Go's runtime and the compressed WebAssembly in the same file. */
-async function esbuildService(root, read) {
+async function esbuildService(root: string, read: Read): Promise<string> {
   const wasm = brotliCompressSync(await readFile(path.join(root, "node_modules", "esbuild-wasm", "esbuild.wasm")), {
     // A higher quality takes five times as long, and saves 3%.
     params: { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 },
