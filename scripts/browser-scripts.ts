@@ -9,7 +9,7 @@ const call = /\binlineBrowserScript\("([^"]+)"\)/g;
 export const browserScripts: Plugin = {
   name: "browser-scripts",
   transform: {
-    filter: { id: /\.ts$/, code: "inlineBrowserScript(" },
+    filter: { id: /[/\\]packages[/\\].+\.ts$/, code: "inlineBrowserScript(" },
     handler: async (code, file) => ({ code: await inlineBrowserScripts(code, path.dirname(file)), map: null }),
   },
 };

@@ -73,7 +73,13 @@ const common = {
   plugins: [browserScripts, inlinedExamples, withoutAddOnFinders, withoutKeyFileReader],
   preserveEntrySignatures: "allow-extension",
   // What one entry loads on demand, another may need from the start.
-  checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },
+  // Re-exports of the packages form cycles of chunks, which only keep the bundler from merging some.
+  checks: {
+    ineffectiveChunkOptimization: false,
+    ineffectiveDynamicImport: false,
+    mixedExports: false,
+    pluginTimings: false,
+  },
   onLog(level, log, report) {
     report(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log);
   },

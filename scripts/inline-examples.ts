@@ -14,7 +14,7 @@ const call = /\binlineExample\("([^"]+)"\)/g;
 export const inlinedExamples: Plugin = {
   name: "inlined-examples",
   transform: {
-    filter: { id: /\.ts$/, code: "inlineExample(" },
+    filter: { id: /[/\\]packages[/\\].+\.ts$/, code: "inlineExample(" },
     handler: (code) => ({ code: inlineExamples(code), map: null }),
   },
 };
