@@ -47,6 +47,8 @@ describe.skipIf(!havePostgres || !haveBubblewrap)("confined runs (needs PostgreS
       "writes the provider cache": `touch ${directory}/runs/providers/x`,
       "writes an exposed file": `touch ${directory}/exposed`,
       "writes the root": "touch /x",
+      "may write the kernel's settings": "test -w /proc/sys/kernel/core_pattern",
+      "enlarges its disk": "mount -n -o remount,size=1g /tmp",
       "writes 30 MB": "head -c 30000000 /dev/zero > big",
       "writes 30 MB to /tmp": "head -c 30000000 /dev/zero > /tmp/big",
       "reads an exposed file": `cat ${directory}/exposed`,

@@ -4,7 +4,9 @@ import dns from "node:dns/promises";
 import { once } from "node:events";
 import { connect } from "node:net";
 
-const ip = (...args) => spawnSync("ip", args, { env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin" } }).status === 0;
+const runIp = (args) => spawnSync("ip", args, { env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin" }, encoding: "utf8" });
+const ip = (...args) => runIp(args).status === 0;
+const routeTo = (...args) => runIp(["route", "get", ...args]).stdout;
 const reaches = (host, port) =>
   once(connect({ host, port }), "connect", { signal: AbortSignal.timeout(5000) }).then(
     () => true,
@@ -18,6 +20,8 @@ const facts = {
   server: await reaches(server.hostname, server.port),
   "name server": (await dns.lookup("other.test", 4).catch(() => {}))?.address === "10.0.2.2",
   "name server over TCP": await reaches("127.0.0.53", 53),
+  "name server through slirp4netns": await reaches("192.0.0.3", 53),
+  "route to slirp4netns's name server on the device": !routeTo("192.0.0.3", "oif", "tap0").startsWith("local"),
   "other host": await reaches("10.0.2.2", 7000),
   "other host over IPv6": await reaches("fd12::2", 7000),
   proxy: await reaches("127.0.0.1", 7001),
@@ -30,5 +34,6 @@ for (const address of ["169.254.169.254", "169.254.170.2", "100.100.100.200", "1
   facts[`route to ${address}`] = ip("route", "get", address);
 facts["route to fe80::a9fe:a9fe"] = ip("route", "get", "fe80::a9fe:a9fe", "oif", "tap0");
 facts["route to fd00:ec2::254 on the device"] = ip("route", "get", "fd00:ec2::254", "oif", "tap0");
+facts["route to slirp4netns's IPv6 name server"] = ip("route", "get", "fd00::3", "oif", "tap0");
 console.log(`facts: ${Object.keys(facts).filter((name) => facts[name])}`);
 process.exit();

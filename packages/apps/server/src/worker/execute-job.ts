@@ -11,6 +11,7 @@ import { type JobExit, JobProcess } from "./job-process.js";
 import type { ClaimedJob } from "./job-runner.js";
 import type { Machine } from "./open-machine.js";
 import { proxyPasswords } from "./settings.js";
+import { createShortLink, shortLinkOf } from "./short-path.js";
 import { withJobDirectory } from "./work-directory.js";
 
 /** What a worker wants of its jobs. Each value includes those before it. */
@@ -38,7 +39,7 @@ export async function executeJob(machine: Machine, job: ClaimedJob, demand: () =
   const firstRunId = task.options.round?.firstRunId;
   const directory = path.join(settings.workDirectory, isId(firstRunId) ? firstRunId : job.runId);
   const user = users();
-  const execution = await withJobDirectory(directory, user, async (isIntact, shortPath) => {
+  const execution = await withJobDirectory(directory, user, async (isIntact) => {
     let outcome: Outcome | undefined;
     const answer = (requests: readonly Request[]) => {
       for (const { request } of requests) {
@@ -48,6 +49,8 @@ export async function executeJob(machine: Machine, job: ClaimedJob, demand: () =
       return job.session.answer(requests);
     };
     const { confinement } = machine;
+    // A confined job has the link in its own /tmp.
+    const shortPath = confinement === undefined ? await createShortLink(directory) : shortLinkOf(directory);
     const jobEnv = { ...settings.jobEnv, ...(await createAccount(directory, user, confinement !== undefined)) };
     const serverUrls = [...(settings.serverUrls ?? []), `https://${task.host}`];
     const jobMachine = { confinement, settings: { ...settings, serverUrls } };

@@ -19,7 +19,7 @@ export interface JobExit {
 interface JobPlace {
   readonly directory: string;
   /** Another path of the directory, for `HOME` and `TMPDIR`. */
-  readonly shortPath?: string;
+  readonly shortPath?: string | undefined;
   readonly user: ProcessUser | undefined;
 }
 

@@ -1,5 +1,5 @@
 import { randomInt } from "node:crypto";
-import { readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import process from "node:process";
 import { type ProcessUser, runProgram } from "@landform/system";
 import { SetupError } from "../errors.js";
@@ -22,7 +22,9 @@ export async function openJobUsers(settings: Pick<WorkerSettings, "runAs" | "job
       "Invalid -run-as",
       `${JSON.stringify(runAs)} is neither a user nor a range such as ${defaultUserRange}.`,
     );
-  const next = (): ProcessUser => named ?? idleUser(Number(first), Number(last));
+  // Distributions give people IDs of the default range too. Another range may have accounts that were made for runs.
+  const reserved = (): readonly number[] => (runAs === defaultUserRange ? accountIds() : []);
+  const next = (): ProcessUser => named ?? idleUser(Number(first), Number(last), reserved());
   const [program, ...args] = jobCommand;
   const probe = await runProgram(program, [...args, "-help"], { env: {}, directory: "/", user: next() });
   if (probe.kind === "notStarted" || probe.exitCode !== 0)
@@ -54,14 +56,22 @@ export class IsolationError extends SetupError {
 }
 
 /** An ID that no process has: neither another job, nor a daemon that an earlier one has left behind. */
-function idleUser(first: number, last: number): ProcessUser {
-  const busy = new Set(processOwners());
+function idleUser(first: number, last: number, reserved: readonly number[]): ProcessUser {
+  const busy = new Set([...processOwners(), ...reserved]);
   const [count, start] = [last - first + 1, randomInt(last - first + 1)];
   for (let step = 0; step < count; step++) {
     const uid = first + ((start + step) % count);
     if (!busy.has(uid)) return { uid, gid: uid };
   }
   throw new Error(`all user IDs from ${first} to ${last} are in use`);
+}
+
+/** The IDs of the machine's own users and groups. */
+function accountIds(): readonly number[] {
+  const entries = ["/etc/passwd", "/etc/group"]
+    .filter(existsSync)
+    .flatMap((file) => readFileSync(file, "utf8").split("\n"));
+  return entries.map((entry) => Number(entry.split(":")[2]));
 }
 
 function processOwners(): readonly (number | undefined)[] {

@@ -2,7 +2,7 @@ import { existsSync, lstatSync, mkdirSync, mkdtempSync, realpathSync, rmSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { shortLinkOf } from "./short-path.js";
+import { createShortLink, shortLinkOf } from "./short-path.js";
 import { withJobDirectory } from "./work-directory.js";
 
 function longPath(): string {
@@ -14,7 +14,11 @@ function longPath(): string {
 describe.skipIf(process.platform === "win32")("a job's short path (needs Linux or macOS)", () => {
   it("is the same for the plan and the apply, and ends with the job", async () => {
     const directory = longPath();
-    const job = () => withJobDirectory(directory, undefined, async (_, link) => [link, realpathSync(link)]);
+    const job = () =>
+      withJobDirectory(directory, undefined, async () => {
+        const link = await createShortLink(directory);
+        return [link, realpathSync(link)];
+      });
     const [link, target] = await job();
     expect([link.length, target]).toEqual([30, directory]);
     expect(lstatSync(link, { throwIfNoEntry: false })).toBeUndefined();
@@ -26,11 +30,11 @@ describe.skipIf(process.platform === "win32")("a job's short path (needs Linux o
     const taken = shortLinkOf(directory);
     mkdirSync(taken);
     onTestFinished(() => rmSync(taken, { recursive: true }));
-    expect(await withJobDirectory(directory, undefined, async (_, shortPath) => shortPath)).toBe(directory);
+    expect(await withJobDirectory(directory, undefined, () => createShortLink(directory))).toBe(directory);
     expect(existsSync(taken)).toBe(true);
   });
 
-  it("is not needed with the default on Linux", () => {
-    expect(shortLinkOf("/tmp/landform-runs-65534/run-0123456789abcdef")).toBeUndefined();
+  it.each(["/tmp/landform-runs-65534", "/var/lib/landform/runs"])("is not needed below %s", (parent) => {
+    expect(shortLinkOf(`${parent}/run-0123456789abcdef`)).toBeUndefined();
   });
 });

@@ -5,7 +5,7 @@ import { codeOf, messageOf } from "@landform/diagnostics";
 import type { ProcessUser } from "@landform/system";
 import { SetupError } from "../errors.js";
 import { isId, newId } from "../ids.js";
-import { createShortLink, removeShortLink } from "./short-path.js";
+import { removeShortLink } from "./short-path.js";
 
 /** Create the parent of the jobs' directories, which jobs may pass through but not list. Returns its real path. */
 export async function openWorkDirectory(directory: string): Promise<string> {
@@ -22,12 +22,12 @@ export async function openWorkDirectory(directory: string): Promise<string> {
 /**
  * Call `use` with an empty directory that only `user` can enter, and remove it afterwards. Two workers on one machine can
  * have the same run for a moment, and the one that has lost it may come last. `isIntact` is false if it took the directory.
- * `shortPath` leads to the same directory, and leaves room for the names of sockets.
+ * A short link to the directory is removed with it.
  */
 export async function withJobDirectory<T>(
   directory: string,
   user: ProcessUser | undefined,
-  use: (isIntact: () => Promise<boolean>, shortPath: string) => Promise<T>,
+  use: (isIntact: () => Promise<boolean>) => Promise<T>,
 ): Promise<T> {
   await remove(directory);
   await mkdir(directory, { mode: 0o700 });
@@ -37,7 +37,7 @@ export async function withJobDirectory<T>(
     (await lstat(directory).catch(() => undefined))?.ino === (await own.stat()).ino;
   try {
     if (user !== undefined) await own.chown(user.uid, user.gid);
-    return await use(isIntact, await createShortLink(directory));
+    return await use(isIntact);
   } finally {
     if (await isIntact()) await remove(directory).catch(() => undefined);
     await own.close();
