@@ -91,10 +91,13 @@ async function writeExecutable(installation: string, scratch: string): Promise<E
   return { file, system: `${node.platform}-${node.arch}`, license: terms.join(licenseSeparator) };
 }
 
-async function writeArchive({ file, license }: Executable, output: string): Promise<void> {
+async function writeArchive({ file, system, license }: Executable, output: string): Promise<void> {
   const archive = new yazl.ZipFile();
   archive.addFile(file, path.basename(file), { mode: 0o100755 });
   archive.addBuffer(Buffer.from(license), "LICENSE.txt", { mode: 0o100644 });
+  if (system.startsWith("linux"))
+    for (const name of fs.readdirSync(path.join(root, "systemd")))
+      archive.addFile(path.join(root, "systemd", name), `systemd/${name}`, { mode: 0o100644 });
   archive.end();
   await pipeline(archive.outputStream, fs.createWriteStream(output));
 }

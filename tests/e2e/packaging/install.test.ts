@@ -154,7 +154,17 @@ function gitUrl(): string {
   const clone = mkdtempSync(path.join(scratch, "clone-"));
   const workspaces = ["packages/base/diagnostics"];
   const manifests = ["package.json", "package-lock.json", `${workspaces[0]}/package.json`];
-  for (const name of [...manifests, ".npmrc", ".gitignore", "README.md", "LICENSE", "NOTICE", "bin", "scripts"])
+  for (const name of [
+    ...manifests,
+    ".npmrc",
+    ".gitignore",
+    "README.md",
+    "LICENSE",
+    "NOTICE",
+    "bin",
+    "scripts",
+    "systemd",
+  ])
     cpSync(path.join(root, name), path.join(clone, name), { recursive: true });
   const manifest = JSON.parse(readFileSync(path.join(clone, "package.json"), "utf8"));
   const devDependencies = { rolldown: manifest.devDependencies.rolldown };

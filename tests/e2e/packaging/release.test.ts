@@ -64,6 +64,11 @@ describe.skipIf(!canRelease)("a release (needs unzip, and Node 26 or an npm regi
   });
   afterAll(() => removeDirectory(scratch));
 
+  it.runIf(process.platform === "linux")("has the systemd units that the server's guide copies", () => {
+    const units = ["landform-server.service", "landform-worker.service", "landform.env"];
+    expect(readdirSync(path.join(scratch, "systemd")).sort()).toEqual(units);
+  });
+
   it("has the archive, the tarball, the extension and a bill of materials, with their checksums", () => {
     const names = [`landform-${version}.tgz`, systemFileName("vsix"), archive, `landform_${version}_sbom.cdx.json`];
     const sums = names.map((name) => `${createHash("sha256").update(read(name)).digest("hex")}  ${name}\n`);

@@ -2,8 +2,9 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
+import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import path from "node:path";
+import { parseEnv } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
 import { haveRunNetwork } from "../../support/run-network.js";
@@ -15,6 +16,8 @@ import { freePort } from "../../support/servers/ports.mjs";
 import { havePostgres, startPostgres } from "../../support/servers/postgres.mjs";
 
 const bouncer = ["pgbouncer", "/usr/sbin/pgbouncer"].find((name) => spawnSync(name, ["--version"]).status === 0);
+const unitFile = (name: string) => readFileSync(new URL(`../../../systemd/${name}`, import.meta.url), "utf8");
+const privateCa = "sslmode=verify-full&sslrootcert=/etc/landform/tls.crt";
 
 it.skipIf(!havePostgres || bouncer === undefined || !haveNginx || !isOnPath("openssl"))(
   "the production guides work with nginx, PgBouncer and a private CA (needs PostgreSQL, nginx, PgBouncer and OpenSSL)",
@@ -23,7 +26,6 @@ it.skipIf(!havePostgres || bouncer === undefined || !haveNginx || !isOnPath("ope
     onTestFinished(() => postgres.close());
     const [pooled, port] = [await freePort(), await freePort()];
     const box = sandbox({
-      "runs.tfrc": "",
       users: '"tester" "PASSWORD"',
       "pool.ini": `[databases]\n* = host=127.0.0.1 port=${new URL(postgres.url).port}\n[pgbouncer]
 listen_addr = 127.0.0.1\nlisten_port = ${pooled}\nunix_socket_dir =\npool_mode = session\ndefault_pool_size = 60
@@ -50,10 +52,6 @@ client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_fil
     };
     const guide = (start: string) =>
       (codeBlocks("docs/guides/server-operations.md", "sh").find((block) => block.startsWith(start)) ?? "false")
-        .replace("landform:PASSWORD@db.example.com", `tester:PASSWORD@localhost:${pooled}`)
-        .replace(":443 -url=https://landform.example.com", `127.0.0.1:${port}`)
-        .replace(/\/etc\/landform\/ca.pem|chain.pem/, `${box.directory}/tls.crt`)
-        .replace("/etc/landform/runs.tfrc", `runs.tfrc -run-as=self -drain=0s ${haveRunNetwork ? "" : "-confine=off"}`)
         .trim()
         .split("\n");
 
@@ -63,12 +61,21 @@ client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_fil
     postgres.query("CREATE DATABASE landform");
     start(`${bouncer} ${process.getuid?.() === 0 ? "-u postgres" : ""} pool.ini`);
     await until(() => output.includes("process up"), "PgBouncer");
-    const settings = await run(
-      `${guide("export LANDFORM_DATABASE_URL").join("\n")}\necho "$LANDFORM_DATABASE_URL $LANDFORM_SERVER_KEYS"`,
+    const settings = unitFile("landform.env")
+      .replace(/landform:@PASSWORD@@.*(?=")/, `tester:PASSWORD@localhost:${pooled}/landform?${privateCa}`)
+      .replace("@KEY@", "a".repeat(64))
+      .replace(":8443 -url=https://@HOST@:8443", `127.0.0.1:${port}`)
+      .replace("chain.pem", "tls.crt")
+      .replaceAll("/etc/landform", box.directory);
+    Object.assign(env, parseEnv(settings));
+    env.WORKER_OPTIONS += ` -run-as=self -drain=0s ${haveRunNetwork ? "" : "-confine=off"}`;
+    const [serve, work] = ["server", "worker"].map((name) =>
+      /^ExecStart=\/usr\/local\/bin\/(.*)/m
+        .exec(unitFile(`landform-${name}.service`))[1]
+        .replace("/var/lib/landform", box.directory),
     );
-    [env.LANDFORM_DATABASE_URL, env.LANDFORM_SERVER_KEYS] = settings.split(" ");
 
-    const [createToken, serve, work] = guide("landform server -create-token");
+    const createToken = guide("set -a").find((line) => line.includes("-create-token"));
     const client = new RunServer();
     Object.assign(client, {
       directory: box.directory,
