@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { readFileSync } from "node:fs";
 import type { ProcessEnvironment, ProcessUser } from "@landform/system";
 import { type Command, findHelper, startHelper } from "./helper-programs.js";
@@ -47,8 +46,6 @@ export async function withJobNamespaces<T>(
   use: (namespaces: JobNamespaces) => Promise<T>,
 ): Promise<T> {
   const ended = new AbortController();
-  // Each forwarded port listens to it.
-  setMaxListeners(0, ended.signal);
   const kinds = ["--user", "--mount", ...(hasOwnNetwork ? ["--net"] : [])];
   // The mounts are private in both directions: one that the machine adds later would be writable for the job.
   const hold: Command = [
