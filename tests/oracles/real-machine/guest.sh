@@ -5,7 +5,7 @@ url=https://landform.example.com:8443
 
 say() { echo "[${SECONDS}s] oracle: $*"; }
 stop() { sync; systemctl poweroff --force --force; }
-fail() { say "FAILED: $*"; journalctl --no-pager -n 60 -u 'landform-*'; stop; }
+fail() { say "FAILED: $*"; sleep 3; stop; }
 expect() { [ "$2" = "$3" ] && say "ok: $1" || fail "$1: got '$2', want '$3'"; }
 wait_for() { for _ in $(seq 200); do "$@" && return; sleep 3; done; fail "timed out: $*"; }
 
@@ -91,6 +91,7 @@ check_upgraded_machine() {
   expect_mounts "after the upgrade"
 }
 
+journalctl -q --follow -o cat -u landform-server -u landform-worker &
 mounts >/run/mounts
 expect "the mounts are shared" "$(findmnt -no PROPAGATION /srv/nested)" shared
 if [ -e /srv/waiting-run ]; then check_upgraded_machine
