@@ -7,7 +7,7 @@ say() { echo "[${SECONDS}s] oracle: $*"; }
 stop() { sync; systemctl poweroff --force --force; }
 fail() { say "FAILED: $*"; sleep 3; stop; }
 expect() { [ "$2" = "$3" ] && say "ok: $1" || fail "$1: got '$2', want '$3'"; }
-wait_for() { for _ in $(seq 200); do "$@" && return; sleep 3; done; fail "timed out: $*"; }
+wait_for() { for _ in $(seq 100); do "$@" && return; sleep 8; done; fail "timed out: $*"; }
 
 follow_guide() {
   (cd "/srv/$1" && bash -e guide.sh) >"/srv/$1.log" 2>&1 </dev/null || fail "$1: $(cat "/srv/$1.log")"

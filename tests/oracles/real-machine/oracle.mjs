@@ -103,7 +103,11 @@ async function boot(payload) {
       "boot",
       fs.readdirSync(path.join(root, "boot")).find((name) => name.startsWith(prefix)),
     );
-  const parameters = "root=/dev/vda rw console=ttyS0 quiet systemd.wants=oracle.service systemd.mask=getty.target";
+  const parameters = [
+    "root=/dev/vda rw console=ttyS0 quiet systemd.wants=oracle.service systemd.mask=getty.target",
+    // Otherwise the emulator flushes its page tables at each system call, and translates each program again at each start.
+    "mitigations=off norandmaps",
+  ].join(" ");
   const machine = spawn(
     "qemu-system-x86_64",
     [
