@@ -44,7 +44,9 @@ client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_fil
     };
     const stop = (children: ChildProcess[]) =>
       Promise.all(children.filter((child) => child.kill()).map((child) => once(child, "exit")));
-    onTestFinished(async () => void (await stop(running)));
+    onTestFinished(async () => {
+      await stop(running);
+    });
     const run = async (script: string, code = 0) => {
       const result = await box.run(["-ec", script], { program: "sh", env });
       expect(result.code, result.stderr + output).toBe(code);
