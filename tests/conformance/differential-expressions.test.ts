@@ -28,10 +28,11 @@ describe.skipIf(!haveTerraform())("random expressions against the real terraform
   afterAll(() => process.chdir(home));
 
   it.each([
-    { of: "what is known", isPlan: false, expressions: randomExpressions(runs, seed, false) },
-    { of: "what a plan does not know yet, too", isPlan: true, expressions: randomExpressions(runs, seed, true) },
-    { of: "texts that functions read", isPlan: false, expressions: randomCalls(runs, seed) },
-  ])(`gives the same answers to ${runs} expressions of $of`, { timeout: 2 ** 31 - 1 }, ({ isPlan, expressions }) => {
+    { of: "what is known", isPlan: false, generate: () => randomExpressions(runs, seed, false) },
+    { of: "what a plan does not know yet, too", isPlan: true, generate: () => randomExpressions(runs, seed, true) },
+    { of: "texts that functions read", isPlan: false, generate: () => randomCalls(runs, seed) },
+  ])(`gives the same answers to ${runs} expressions of $of`, { timeout: 2 ** 31 - 1 }, async ({ isPlan, generate }) => {
+    const expressions = await generate();
     const counts = { value: 0, errors: 0, crash: 0, left: 0 };
     const differences: unknown[] = [];
     for (const part of batchesOf(expressions)) {

@@ -392,6 +392,6 @@ const calls: Texts = fc.oneof(
 );
 
 /** The same `count` calls for the same `seed`. */
-export function randomCalls(count: number, seed: number): readonly string[] {
+export function randomCalls(count: number, seed: number): Promise<readonly string[]> {
   return fc.sample(calls, { numRuns: count, seed });
 }

@@ -115,12 +115,10 @@ function objectOf(parts: readonly Omit<Attribute, "name">[]): Kind {
 }
 
 /** The same `count` conversions for the same `seed`. Very long ones are left out. */
-export function randomConversions(count: number, seed: number): readonly Conversion[] {
+export async function randomConversions(count: number, seed: number): Promise<readonly Conversion[]> {
   const conversion = randomKind.chain(({ text, values }) =>
     sometimes(values).map((value): Conversion => ({ constraint: text, value })),
   );
-  return fc
-    .sample(conversion, { numRuns: count * 2, seed })
-    .filter(({ constraint, value }) => constraint.length + value.length < 600)
-    .slice(0, count);
+  const samples = await fc.sample(conversion, { numRuns: count * 2, seed });
+  return samples.filter(({ constraint, value }) => constraint.length + value.length < 600).slice(0, count);
 }

@@ -294,9 +294,11 @@ function kindOf(kind: string): Kind {
 }
 
 /** The same `count` expressions for the same `seed`. Very long ones are left out. */
-export function randomExpressions(count: number, seed: number, withUnknowns: boolean): readonly string[] {
-  return fc
-    .sample(expressionsWith(withUnknowns ? unknown : none), { numRuns: count * 2, seed })
-    .filter((text) => text.length > 2 && text.length < 600)
-    .slice(0, count);
+export async function randomExpressions(
+  count: number,
+  seed: number,
+  withUnknowns: boolean,
+): Promise<readonly string[]> {
+  const samples = await fc.sample(expressionsWith(withUnknowns ? unknown : none), { numRuns: count * 2, seed });
+  return samples.filter((text) => text.length > 2 && text.length < 600).slice(0, count);
 }

@@ -108,10 +108,10 @@ describe("walkGraph, in every order in which visits can end", () => {
 
   it("holds for any small graph", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         smallGraph,
         fc.subarray([..."abcdef"]),
-        fc.infiniteStream(fc.nat()),
+        fc.iterator(fc.nat(), { minLength: Infinity }),
         async (graph, failing, order) => {
           const failed = new Set(failing);
           const walked = await walkWith(graph, failed, (visited) => (order.next().value ?? 0) % visited.length);

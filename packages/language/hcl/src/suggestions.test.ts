@@ -23,12 +23,12 @@ function distance(a: readonly string[], b: readonly string[]): number {
   return a[0] === b[0] ? substituted : 1 + Math.min(substituted, distance(a.slice(1), b), distance(a, b.slice(1)));
 }
 
-it("agrees with the definition of the edit distance", () => {
+it("agrees with the definition of the edit distance", async () => {
   const name = fc.string({ unit: fc.constantFrom("a", "b", "😀", "😁"), maxLength: 6 });
   const property = fc.property(name, fc.array(name), (given, names) => {
     const within = (edits: number) => names.find((other) => distance([...given], [...other]) <= edits);
     expect(nearbyName(given, names)).toBe(within(2));
     expect(nearestName(given, names)).toBe(within(0) ?? within(1) ?? within(2));
   });
-  fc.assert(property, { numRuns: 1000 });
+  await fc.assert(property, { numRuns: 1000 });
 });

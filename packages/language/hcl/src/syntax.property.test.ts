@@ -42,16 +42,16 @@ describe("parsing", () => {
     { name: "parseExpression", parse: (text: string) => parseExpression(text, "x") },
     { name: "parseTemplate", parse: (text: string) => parseTemplate(text, "x") },
     { name: "parseTraversal", parse: (text: string) => parseTraversal(text, "x", undefined, { allowSplat: true }) },
-  ])("$name never throws, and points into the text", ({ parse }) => {
-    fc.assert(
+  ])("$name never throws, and points into the text", async ({ parse }) => {
+    await fc.assert(
       fc.property(anyText, (text) => expectValidDiagnostics(parse(text).diagnostics, text)),
       { numRuns: 500 },
     );
   });
 
-  it("takes any bytes", () => {
+  it("takes any bytes", async () => {
     const bytes = fc.uint8Array({ maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (source) => {
         const { value, diagnostics } = parseConfig(source, "x");
         expectValidDiagnostics(diagnostics, source);
@@ -94,8 +94,8 @@ const config = fc
   );
 
 describe("formatting", () => {
-  it("gives valid text, and the same again", () => {
-    fc.assert(
+  it("gives valid text, and the same again", async () => {
+    await fc.assert(
       fc.property(config, (text) => {
         expect(parseConfig(text, "x").diagnostics).toEqual([]);
         const once = formatSource(text);
@@ -106,8 +106,8 @@ describe("formatting", () => {
     );
   });
 
-  it("changes nothing but blanks", () => {
-    fc.assert(
+  it("changes nothing but blanks", async () => {
+    await fc.assert(
       fc.property(config, (text) => {
         expect(formatSource(text).replaceAll(/[ \t]/g, "")).toBe(text.replaceAll(/[ \t]/g, ""));
       }),
@@ -117,8 +117,8 @@ describe("formatting", () => {
 });
 
 describe("editing", () => {
-  it("adds a line and takes it away again", () => {
-    fc.assert(
+  it("adds a line and takes it away again", async () => {
+    await fc.assert(
       fc.property(config, expression, (text, value) => {
         const source = new TextEncoder().encode(`${text}\nblock "x" {\n  here = 1\n}\n`);
         const block = parseConfig(source, "x").value.blocks.at(-1) ?? expect.unreachable();

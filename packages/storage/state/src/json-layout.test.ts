@@ -26,8 +26,8 @@ describe("indentJson", () => {
     expect(indentJson(json, 1)).toBe(want);
   });
 
-  it("agrees with JSON.stringify, whatever the layout of its input", () => {
-    fc.assert(
+  it("agrees with JSON.stringify, whatever the layout of its input", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom("", " ", "  ", "\t"), (value, indent) => {
         const format = (space: string) => JSON.stringify(value, null, space).replace(/[<>&\u2028\u2029]/g, "x");
         expect(indentJson(`${indent}${format(indent)}${indent}`, 0)).toBe(format("  "));

@@ -28,7 +28,7 @@ export async function compareWithTerraform<Case>(
   cases: fc.Arbitrary<Case>,
   observe: (batch: readonly Case[], tool: Tool) => Promise<readonly unknown[]>,
 ): Promise<void> {
-  const all = fc.sample(fc.noBias(cases), { seed, numRuns: count });
+  const all = await fc.sample(fc.noBias(cases), { seed, numRuns: count });
   const differences: string[] = [];
   let accepted = 0;
   for (let start = 0; start < all.length; start += batchSize) {

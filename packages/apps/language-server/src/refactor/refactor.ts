@@ -64,9 +64,12 @@ export async function refactorings(
   const mayExtract = start !== end || context.triggerKind !== CodeActionTriggerKind.Automatic;
   const offer = (kind: CodeActionKind, found: readonly Action[]) =>
     found.map(async ({ title, edits }) => ({ title, kind, edit: await formattedEdit(edits, workspace) }));
+  const fixes = await requiredArguments(document, start, workspace);
+  const extracted = mayExtract ? await extractions(document, start, end, workspace) : [];
+  const rewrites = await countToForEach(document, start, workspace);
   return Promise.all([
-    ...offer(CodeActionKind.QuickFix, await requiredArguments(document, start, workspace)),
-    ...offer(CodeActionKind.RefactorExtract, mayExtract ? await extractions(document, start, end, workspace) : []),
-    ...offer(CodeActionKind.RefactorRewrite, await countToForEach(document, start, workspace)),
+    ...offer(CodeActionKind.QuickFix, fixes),
+    ...offer(CodeActionKind.RefactorExtract, extracted),
+    ...offer(CodeActionKind.RefactorRewrite, rewrites),
   ]);
 }

@@ -18,8 +18,8 @@ const cases: fc.Arbitrary<readonly [Type, Value]> = constraints.chain((type) =>
 const parameters = { seed: 4, numRuns: 3000 };
 
 describe("convert, for any value and type", () => {
-  it("gives a value of a type that conforms, or an error, and never throws", () => {
-    fc.assert(
+  it("gives a value of a type that conforms, or an error, and never throws", async () => {
+    await fc.assert(
       fc.property(cases, ([type, value]) => {
         const result = convert(value, type);
         return isConversionError(result) || conforms(result.type, withoutOptionalAttributes(type));
@@ -28,8 +28,8 @@ describe("convert, for any value and type", () => {
     );
   });
 
-  it("keeps null null and fails for no other reason than the types", () => {
-    fc.assert(
+  it("keeps null null and fails for no other reason than the types", async () => {
+    await fc.assert(
       fc.property(cases, ([type, value]) => {
         const result = convert(nullValue(value.type), type);
         expect(result.kind).toBe(canConvert(value.type, type) ? "null" : "conversionError");

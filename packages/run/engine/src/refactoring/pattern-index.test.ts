@@ -10,7 +10,7 @@ const step = fc.record({
 });
 const pattern = fc.array(step, { minLength: 1, maxLength: 3 });
 
-it("finds what comparing with every pattern finds", () => {
+it("finds what comparing with every pattern finds", async () => {
   const property = fc.property(fc.array(pattern, { minLength: 10 }), pattern, (patterns, asked) => {
     const index = new PatternIndex<MovePattern>();
     for (const each of patterns) index.add(each, each);
@@ -18,5 +18,5 @@ it("finds what comparing with every pattern finds", () => {
       patterns.filter((each) => mayBeSame(each, asked) || mayBeWithin(each, asked) || mayBeWithin(asked, each)),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

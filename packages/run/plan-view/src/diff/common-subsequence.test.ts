@@ -18,9 +18,9 @@ function byTable(before: readonly number[], after: readonly number[]): readonly 
   return above.at(-1) ?? [];
 }
 
-it("chooses the same subsequence as the full table", () => {
+it("chooses the same subsequence as the full table", async () => {
   const sequence = fc.array(fc.nat(12), { maxLength: 100, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(sequence, sequence, (one, other) => {
       const [before, after] = [
         [-1, ...one],
