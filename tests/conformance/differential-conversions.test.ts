@@ -20,7 +20,7 @@ const dialect: Dialect = dialects.terraform;
 
 /** The values and types that variables get from their defaults, and errors, as the real program tells them. */
 describe.skipIf(!haveTerraform())("random conversions against the real terraform (needs terraform)", () => {
-  it(`gives the same answers to ${runs} defaults of variables`, { timeout: 2 ** 31 - 1 }, async async () => {
+  it(`gives the same answers to ${runs} defaults of variables`, { timeout: 2 ** 31 - 1 }, async () => {
     const conversions = await randomConversions(runs, seed);
     const counts = { value: 0, errors: 0, crash: 0 };
     const differences: unknown[] = [];
