@@ -67,6 +67,7 @@ describe.skipIf(node === "")("on an old Node (needs LANDFORM_OLD_NODE)", () => {
     const unpacked = sandbox();
     await unzip(archive, unpacked.directory);
     const started = await unpacked.run(["./terraform-provider-notes_v1.0.0"], { program: "sh", env });
-    expect(started).toEqual(refusal("This provider"));
+    // Terraform shows a provider's stdout, and not its stderr.
+    expect(started).toEqual({ code: 1, stdout: `This provider ${needs()}\n`, stderr: "" });
   });
 });

@@ -15,9 +15,12 @@ export interface BundleRequest {
   readonly output: string;
 }
 
-/** A provider runs on the Node of its user, who may not use landform. */
+/**
+ * A provider runs on the Node of its user, who may not use landform. The message goes to stdout, because Terraform shows
+ * only the first line of that when a provider does not start.
+ */
 const nodeCheck = `if (Number.parseInt(process.versions.node, 10) < ${requiredNodeMajor}) {
-  console.error("This provider needs Node ${requiredNodeMajor} or newer, but this is Node " + process.versions.node + ".");
+  console.log("This provider needs Node ${requiredNodeMajor} or newer, but this is Node " + process.versions.node + ".");
   process.exit(1);
 }`;
 
