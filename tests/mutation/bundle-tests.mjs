@@ -40,7 +40,7 @@ await build({
   splitting: true,
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   conditions: ["landform-source"],
   plugins: [sources],
   logLevel: "error",
