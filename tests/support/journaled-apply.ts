@@ -4,14 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { invariant } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
-import {
-  formatStateFile,
-  readCarriedJournal,
-  readJournal,
-  replayRecords,
-  StateManager,
-  withCarriedJournal,
-} from "@landform/state";
+import { formatStateFile, readCarriedJournal, readJournal, replayRecords, StateManager } from "@landform/state";
 import { onTestFinished, vi } from "vitest";
 import { HeldLock } from "../../packages/run/project/src/state/held-lock.js";
 import { RunJournal } from "../../packages/run/project/src/state/run-journal.js";
@@ -67,21 +60,18 @@ function connect(server: MemoryStateServer, faults, options) {
 
 /**
  * Start an apply of a remote state with side objects and a lock, and without a journal file.
- * `stored`: the objects of snapshot 3, or null for no state. `unresolved`: the creates that it lists.
+ * `stored`: the objects of snapshot 3, or null for no state.
  * `prior`: the objects after the plan's moves. `planned`: the expected calls.
  * `target`, `store`, `server` and `settings` override members of those.
  */
 export async function startApply(options = {}) {
-  const { stored = "old=0", prior = stored ?? "", unresolved, planned, parallelism = 1, isLocked = true } = options;
+  const { stored = "old=0", prior = stored ?? "", planned, parallelism = 1, isLocked = true } = options;
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   vi.advanceTimersByTime(60_000);
 
   const server = Object.assign(new MemoryStateServer(), options.server);
-  if (stored !== null) {
-    const text = formatStateFile(snapshotOf(3, stored), "indented");
-    server.state = Buffer.from(unresolved ? withCarriedJournal(text, { unresolved: recordsOf(unresolved) }) : text);
-  }
+  if (stored !== null) server.state = Buffer.from(formatStateFile(snapshotOf(3, stored), "indented"));
   const faults = { sideDelayMs: 0, writeDelayMs: 0, writeErrors: undefined };
   const store = connect(server, faults, options);
   const isRemote = !store.writesUnchanged;
@@ -125,7 +115,7 @@ export async function startApply(options = {}) {
 
   /** What a kill would leave now. Empty parts are omitted. */
   function left() {
-    const { run, unresolved = [] } = carried() ?? {};
+    const { run } = carried() ?? {};
     const parts = {
       file: formatRecords(fileRecords().slice(1)),
       batches: batches()
@@ -133,7 +123,6 @@ export async function startApply(options = {}) {
         .join(" | "),
       running: formatRecords(run?.running ?? []),
       next: formatRecords(run?.next ?? []),
-      unresolved: formatRecords(unresolved),
     };
     return Object.fromEntries(Object.entries(parts).filter(([, text]) => text !== ""));
   }

@@ -50,9 +50,7 @@ export {
   type FailedUpdate,
   type HealthRecord,
   type HealthRecords,
-  healthResults,
   isNamedByTarget,
-  keepHealthRecords,
   readHealthRecords,
 } from "./health-records.js";
 export { differingLeaves, isUnknownAt, type Leaf, type Leaves, leavesOf } from "./leaves.js";

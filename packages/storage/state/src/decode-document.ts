@@ -22,6 +22,7 @@ import { type Dialect, hasFeature } from "@landform/dialect";
 import { decodeCheckResults } from "./check-results.js";
 import type { InstanceDocument, OutputDocument, ResourceDocument, StateDocument } from "./document.js";
 import { parseLegacyProviderConfig } from "./legacy/legacy-provider-config.js";
+import { readRecords } from "./records/read-records.js";
 import { parseSensitivePaths } from "./sensitive-paths.js";
 import type { InstanceState, OutputState, ResourceState, State, StoredObject } from "./state.js";
 
@@ -31,7 +32,13 @@ export function decodeDocument(document: StateDocument, dialect: Dialect, diags:
   const resources = new Map<string, ResourceDraft>();
   for (const resource of document.resources) decodeResource(decoder, resource, resources);
   const checkResults = document.checkResults && decodeCheckResults(document.checkResults, diags);
-  return { outputs: decodeOutputs(document.outputs, diags), resources, checkResults };
+  const records: unknown = JSON.parse(document.recordsJson ?? "null");
+  const journal: unknown = JSON.parse(document.journalJson ?? "null");
+  return {
+    outputs: decodeOutputs(document.outputs, diags),
+    resources,
+    ...readRecords({ records, journal, checkResults }, diags),
+  };
 }
 
 /** The maps remember what was parsed already: most of a state's addresses occur many times. */

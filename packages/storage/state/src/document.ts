@@ -1,5 +1,6 @@
 import { noBytes } from "@landform/diagnostics";
 import { type JsonFailure, JsonReader } from "./json-reader.js";
+import { recordsMember } from "./records/write-records.js";
 
 /**
  * A state snapshot of format 4 as its JSON says it: nothing is interpreted yet, and `…Json` are parts of the text as
@@ -13,6 +14,8 @@ export interface StateDocument {
   readonly outputs: ReadonlyMap<string, OutputDocument>;
   readonly resources: readonly ResourceDocument[];
   readonly checkResults: readonly CheckResultDocument[] | undefined;
+  readonly recordsJson?: string;
+  readonly journalJson?: string;
   /** Of formats 1 to 3. */
   readonly modulesJson?: string;
 }
@@ -107,6 +110,12 @@ function readTopLevelMember(reader: JsonReader, key: string, document: Mutable<S
       return;
     case "check_results":
       document.checkResults = reader.peek() === "array" ? readElements(reader, readCheckResult) : skipped(reader);
+      return;
+    case recordsMember:
+      document.recordsJson = reader.readRaw();
+      return;
+    case "landform_journal":
+      document.journalJson = reader.readRaw();
       return;
     case "modules":
       document.modulesJson = reader.readRaw();

@@ -27,7 +27,7 @@ export {
 } from "./history/writer-note.js";
 export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal/apply-journal.js";
 export type { CarriedJournal, CarriedRun, OpenOperation } from "./journal/carried-journal.js";
-export { readCarriedJournal, withCarriedJournal } from "./journal/carried-journal-json.js";
+export { readCarriedJournal } from "./journal/carried-journal-json.js";
 export { followsJournal } from "./journal/follows-journal.js";
 export { formatJournalRecord, type JournalRecord, journaledName, journalPosition } from "./journal/journal-record.js";
 export { moveRecords } from "./journal/move-records.js";
@@ -38,7 +38,7 @@ export {
   reconcileJournal,
   type UntrackedObject,
 } from "./journal/reconcile-journal.js";
-export { type Replay, replayRecords } from "./journal/replay-journal.js";
+export { endUnknownCreate, type Replay, replayRecords } from "./journal/replay-journal.js";
 export { identityOf, snapshotDigest } from "./journal/snapshot-digest.js";
 export { indentJson } from "./json-layout.js";
 export { describeLock, formatLockInfoJson, type LockInfo, parseLockInfoJson } from "./lock-info.js";
@@ -54,6 +54,11 @@ export {
 } from "./object-codec.js";
 export { overrideStore } from "./override-store.js";
 export { isEncryptedState, readStateFile } from "./read-state-file.js";
+export { readRecords } from "./records/read-records.js";
+export { type FailedUpdate, type HealthRecord, isDiscardable, isHealthRecord } from "./records/record-kinds.js";
+export { listRecords, replaceRecords, type StateRecords } from "./records/state-records.js";
+export { unknownCreatesIn, withUnknownCreates } from "./records/unknown-creates.js";
+export { formatRecords, recordsMember } from "./records/write-records.js";
 export type {
   CheckObjectResult,
   CheckResult,

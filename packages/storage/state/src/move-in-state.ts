@@ -14,6 +14,7 @@ import {
   type Target,
 } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { movedRecords, replaceRecords } from "./records/state-records.js";
 import type { InstanceState, ResourceState, State } from "./state.js";
 
 /** What moving objects by hand came to. */
@@ -59,8 +60,21 @@ export function moveInState(
     moves.push({ from: formatTarget(subject), to: moved });
     if (to !== from || blockOf(source) !== blockOf(destination)) forgetDependencies(to, subject);
   }
-  const fromState = { ...states.from, resources: from };
-  return { from: fromState, to: to === from ? fromState : { ...states.to, resources: to }, moves };
+  const destinationOf = (address: string) => addressAfter(address, moves, source);
+  const arriving = movedRecords(states.from, destinationOf);
+  const left = replaceRecords(
+    { ...states.from, resources: from },
+    (_, address) => destinationOf(address) !== undefined,
+  );
+  const joined = replaceRecords(to === from ? left : { ...states.to, resources: to }, () => false, arriving);
+  return { from: to === from ? joined : left, to: joined, moves };
+}
+
+/** The new address of the instance at `address`, if one of `moves` names it, its resource or its module. */
+function addressAfter(address: string, moves: MovedInState["moves"], source: Target): string | undefined {
+  const separator = source.kind === "module" ? "." : "[";
+  const move = moves.find(({ from }) => address === from || address.startsWith(from + separator));
+  return move && move.to + address.slice(move.from.length);
 }
 
 const invalidSource = "Invalid source address";

@@ -2,8 +2,14 @@ import { type Diagnostic, hasErrors, type Log, silentLog, type WithDiagnostics }
 import type { Dialect } from "@landform/dialect";
 import { checkImport } from "./check-import.js";
 import { GuardedWriter } from "./guarded-writer.js";
-import type { CarriedJournal, RecoveryTaint } from "./journal/carried-journal.js";
-import { remainingTaints, taintsAt, withTaints } from "./journal/recovery-taints.js";
+import type { CarriedJournal } from "./journal/carried-journal.js";
+import {
+  type RecoveryTaint,
+  recordedTaints,
+  remainingTaints,
+  taintsAt,
+  withTaints,
+} from "./journal/recovery-taints.js";
 import { snapshotDigest } from "./journal/snapshot-digest.js";
 import { isEncryptedState } from "./read-state-file.js";
 import type { State, StateFile } from "./state.js";
@@ -57,7 +63,7 @@ export class StateManager {
   #unsavedBytes: Uint8Array | undefined;
 
   #written: WrittenState | undefined;
-  /** Every snapshot lists those that remain, whatever else its journal has. */
+  /** Every snapshot records those that remain, even if its state comes from an older file or plan. */
   #recoveryTaints: readonly RecoveryTaint[] = [];
 
   /** Only for stores that other machines reach. */
@@ -86,7 +92,7 @@ export class StateManager {
     this.#logRead();
     this.#isForced = false;
     this.#current = this.#stored;
-    this.#recoveryTaints = this.#stored?.journal?.tainted ?? [];
+    this.#recoveryTaints = recordedTaints(this.state);
     this.#unsaved = this.#stored;
     const isCurrent = this.#encryption === undefined && this.#stored?.terraformVersion === this.#dialect.version;
     this.#unsavedBytes = isCurrent && this.#store.writeBackup !== undefined ? stored : undefined;
@@ -144,8 +150,7 @@ export class StateManager {
 
   /** Change the carried journal; nothing is written before `persist`. */
   setJournal(journal: CarriedJournal | undefined): void {
-    const isEmpty = (journal?.run ?? journal?.recovered) === undefined && journal?.unresolved.length === 0;
-    this.#current = { ...this.file(), journal: isEmpty && journal.tainted === undefined ? undefined : journal };
+    this.#current = { ...this.file(), journal };
   }
 
   /** The addresses of the objects that are tainted only because they were recovered from a run that may be alive. */
@@ -210,7 +215,7 @@ export class StateManager {
     const problem = force ? undefined : checkImport(file, this.#stored);
     if (problem === undefined) {
       this.#current = file;
-      this.#recoveryTaints = [...this.#recoveryTaints, ...(file.journal?.tainted ?? [])];
+      this.#recoveryTaints = [...this.#recoveryTaints, ...recordedTaints(file.state)];
     }
     this.#isForced = force;
     return problem;
@@ -223,7 +228,7 @@ export class StateManager {
   async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite, isDispensable = false } = options;
     this.#recoveryTaints = remainingTaints(this.#recoveryTaints, this.state);
-    const file = withTaints(this.file(), this.#recoveryTaints);
+    const file = { ...this.file(), state: withTaints(this.state, this.#recoveryTaints) };
     const differs =
       this.#stored === undefined ||
       file.journal !== this.#stored.journal ||

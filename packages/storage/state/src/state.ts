@@ -1,6 +1,7 @@
 import type { AbsProviderConfig, InstanceKey, ModuleInstance, Resource } from "@landform/addrs";
 import type { Path, PathMarks, Value } from "@landform/cty";
 import type { CarriedJournal } from "./journal/carried-journal.js";
+import type { StateRecords } from "./records/state-records.js";
 
 /** An immutable snapshot of the managed objects. A walk records its changes in a `WorkingState`. */
 export interface State {
@@ -9,6 +10,8 @@ export interface State {
   /** By absolute resource address text (`formatAbsResource`). */
   readonly resources: ReadonlyMap<string, ResourceState>;
   readonly checkResults: readonly CheckResult[] | undefined;
+  /** What landform knows about addresses beyond their objects. Other tools erase it, so a missing record proves nothing. */
+  readonly records?: StateRecords;
 }
 
 export interface OutputState {

@@ -2,6 +2,7 @@ import { formatAbsProviderConfig, type InstanceKey } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { formatObject } from "./format-object.js";
 import { compact } from "./layout.js";
+import { formatRecords } from "./records/write-records.js";
 import { formatSensitivePaths } from "./sensitive-paths.js";
 import type { CheckResult, InstanceState, OutputState, ResourceState, State, StoredObject } from "./state.js";
 import { formatCheckResults, formatOutput } from "./write-state-file.js";
@@ -15,8 +16,13 @@ export function statesEqual(a: State, b: State): boolean {
     a === b ||
     (mapsEqual(a.outputs, b.outputs, outputsEqual) &&
       mapsEqual(a.resources, b.resources, resourcesEqual) &&
-      checkResultsEqual(a.checkResults ?? [], b.checkResults ?? []))
+      checkResultsEqual(a.checkResults ?? [], b.checkResults ?? []) &&
+      recordsEqual(a, b))
   );
+}
+
+function recordsEqual({ records: a }: State, { records: b }: State): boolean {
+  return a === b || (a !== undefined && b !== undefined && formatRecords(a) === formatRecords(b));
 }
 
 /** Their order means nothing: the reference tools write them as they come out of a hash table. */

@@ -3,8 +3,11 @@ import {
   type AbsResource,
   type AbsResourceInstance,
   formatAbsResource,
+  formatAbsResourceInstance,
   type InstanceKey,
 } from "@landform/addrs";
+import { endOf, type HealthRecord, isHealthRecord, type StateRecord } from "./records/record-kinds.js";
+import { listRecords, replaceRecords, type StateRecords } from "./records/state-records.js";
 import type { CheckResult, InstanceState, OutputState, ResourceState, State, StoredObject } from "./state.js";
 
 /** Which provider configuration manages an object; `key` where that has instances (OpenTofu). */
@@ -22,6 +25,7 @@ export class WorkingState {
   #resources: Map<string, ResourceState>;
   #outputs: Map<string, OutputState>;
   #checkResults: readonly CheckResult[] | undefined;
+  #records: Map<string, readonly StateRecord[]>;
   /** Instance maps made since the last snapshot: only these may be changed. */
   #owned = new WeakSet<ReadonlyMap<InstanceKey, InstanceState>>();
   #isShared = false;
@@ -30,6 +34,7 @@ export class WorkingState {
     this.#resources = new Map(state.resources);
     this.#outputs = new Map(state.outputs);
     this.#checkResults = state.checkResults;
+    this.#records = new Map(state.records);
   }
 
   getResource(address: AbsResource): ResourceState | undefined {
@@ -49,6 +54,8 @@ export class WorkingState {
   /** Put an object in place of the current one, or of the deposed one of this key. */
   setObject(address: AbsResourceInstance, object: StoredObject, provider: ManagingProvider, deposedKey?: string): void {
     const { deposed = noDeposed, current } = this.getInstance(address) ?? {};
+    if (deposedKey === undefined && current === undefined)
+      this.endRecords(address, (record) => endOf(record) === "arrival");
     this.#setInstance(address, provider.config, {
       ...(deposedKey === undefined ? { current: object, deposed } : withDeposed(current, deposed, deposedKey, object)),
       ...(provider.key !== undefined && { providerKey: provider.key }),
@@ -60,6 +67,7 @@ export class WorkingState {
     const instance = this.getInstance(address);
     if (instance === undefined) return;
     if (deposedKey === undefined) {
+      this.endRecords(address, (record) => endOf(record) === "removal");
       this.#replaceInstance(address, instance.deposed.size === 0 ? undefined : withoutCurrent(instance));
       return;
     }
@@ -75,6 +83,7 @@ export class WorkingState {
     if (resource === undefined || instance === undefined || this.getInstance(to) !== undefined) return false;
     this.#replaceInstance(from, undefined);
     this.#setInstance(to, resource.provider, instance);
+    this.#moveRecords(from, to);
     return true;
   }
 
@@ -85,6 +94,7 @@ export class WorkingState {
     this.#unshare();
     this.#resources.delete(formatAbsResource(from));
     this.#resources.set(formatAbsResource(to), { ...moved, module: to.module, resource: to.resource });
+    for (const key of moved.instances.keys()) this.#moveRecords({ ...from, key }, { ...to, key });
     return true;
   }
 
@@ -106,6 +116,30 @@ export class WorkingState {
     this.#checkResults = results;
   }
 
+  getRecords(address: AbsResourceInstance): readonly StateRecord[] {
+    return this.#records.size === 0 ? [] : (this.#records.get(formatAbsResourceInstance(address)) ?? []);
+  }
+
+  /** Add `record`, in place of any other of its kind at that address. */
+  setRecord(address: AbsResourceInstance, record: StateRecord): void {
+    this.#setRecords(address, [...this.getRecords(address).filter(({ kind }) => kind !== record.kind), record]);
+  }
+
+  /** Delete the records of `address` that `isEnded` selects. */
+  endRecords(address: AbsResourceInstance, isEnded: (record: StateRecord) => boolean): void {
+    const records = this.getRecords(address);
+    if (records.some(isEnded))
+      this.#setRecords(
+        address,
+        records.filter((record) => !isEnded(record)),
+      );
+  }
+
+  /** Replace the records of rollouts at all addresses. */
+  setHealthRecords(records: StateRecords<HealthRecord>): void {
+    this.#records = new Map(replaceRecords(this.snapshot(), isHealthRecord, listRecords({ records })).records);
+  }
+
   /** All resources as they are now; don't change the state while going through them. */
   resources(): Iterable<ResourceState> {
     return this.#resources.values();
@@ -120,7 +154,21 @@ export class WorkingState {
   snapshot(): State {
     this.#isShared = true;
     this.#owned = new WeakSet();
-    return { outputs: this.#outputs, resources: this.#resources, checkResults: this.#checkResults };
+    const state = { outputs: this.#outputs, resources: this.#resources, checkResults: this.#checkResults };
+    return this.#records.size === 0 ? state : { ...state, records: this.#records };
+  }
+
+  #moveRecords(from: AbsResourceInstance, to: AbsResourceInstance): void {
+    if (this.#records.size === 0) return;
+    this.#setRecords(to, this.getRecords(from));
+    this.#setRecords(from, []);
+  }
+
+  #setRecords(address: AbsResourceInstance, records: readonly StateRecord[]): void {
+    this.#unshare();
+    const key = formatAbsResourceInstance(address);
+    if (records.length === 0) this.#records.delete(key);
+    else this.#records.set(key, records);
   }
 
   #setInstance(address: AbsResourceInstance, provider: AbsProviderConfig, instance: InstanceState): void {
@@ -159,12 +207,13 @@ export class WorkingState {
     this.#isShared = false;
     this.#resources = new Map(this.#resources);
     this.#outputs = new Map(this.#outputs);
+    this.#records = new Map(this.#records);
   }
 }
 
 export const emptyState: State = { outputs: new Map(), resources: new Map(), checkResults: undefined };
 
-/** Is there nothing to remember? Results of checks do not count. */
+/** Is there nothing to remember? Results of checks and records do not count. */
 export function isEmptyState({ outputs, resources }: State): boolean {
   return outputs.size === 0 && resources.size === 0;
 }

@@ -11,6 +11,7 @@ import { type Diagnostic, formatCount, limits, memoize, quoted } from "@landform
 import type { Dialect } from "@landform/dialect";
 import { formatObject } from "./format-object.js";
 import { compact, indented, type Layout } from "./layout.js";
+import { formatRecords, recordsMember } from "./records/write-records.js";
 import type {
   CheckResult,
   InstanceState,
@@ -66,6 +67,7 @@ function contentMembers(state: State, layout: Layout, dialect: Dialect | undefin
     layout.member("outputs", formatOutputs(state, layout)),
     layout.member("resources", formatResources(state, layout, dialect)),
     layout.member("check_results", formatCheckResults(state.checkResults, layout)),
+    ...(state.records === undefined ? [] : [layout.member(recordsMember, layout.raw(formatRecords(state.records), 2))]),
   ];
 }
 

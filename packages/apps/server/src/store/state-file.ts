@@ -57,7 +57,7 @@ export function toolOfState(writerExcerpt: string | null | undefined): "terrafor
 
 /** False if the state certainly says nothing of an interrupted apply. This is faster than parsing it. */
 export function carriesJournal(content: Buffer): boolean {
-  return content.includes('"landform_journal"');
+  return content.includes('"landform_journal"') || content.includes('"landform_records"');
 }
 
 /** Edits the text, because parsing would round large numbers. An encrypted state cannot be edited, and keeps its serial. */

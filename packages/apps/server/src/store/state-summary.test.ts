@@ -23,3 +23,15 @@ it("lists the checks that failed", () => {
     "check.error",
   ]);
 });
+
+it("takes no record of an earlier release for a failed check", () => {
+  const record = 'Rollout record {"version":1,"kind":"begun"}';
+  const result = (address: string, messages: string[]) => ({
+    object_kind: "resource",
+    config_addr: address,
+    status: "error",
+    objects: [{ object_addr: address, status: "error", failure_messages: messages }],
+  });
+  const results = [result("x.a", [record]), result("x.b", ["The disk is too small.", record])];
+  expect(summarizeState({ check_results: results }).failedChecks).toEqual(["x.b"]);
+});

@@ -1,3 +1,5 @@
+import { DiagnosticList } from "@landform/diagnostics";
+import { readRecords } from "@landform/state";
 import { z } from "zod";
 
 /** What a workspace's row repeats of its current state, so that lists need not open states. */
@@ -39,16 +41,36 @@ const readerOf = (type: string, attributes: z.ZodType<string>) =>
   z.object({ type: z.literal(type), instances: those(z.object({ attributes })) });
 const reader = z.union([readerOf("tfe_outputs", tfeOutputs), readerOf("terraform_remote_state", remoteState)]);
 
+const status = z.enum(["pass", "fail", "error", "unknown"]).catch("unknown");
+const checkedObject = z
+  .object({ object_addr: z.string(), status, failure_messages: those(z.string()) })
+  .transform((each) => ({ address: each.object_addr, status: each.status, failureMessages: each.failure_messages }));
+const checkResult = z
+  .object({
+    object_kind: z.enum(["resource", "output", "check", "var"]).catch("check"),
+    config_addr: text,
+    status,
+    objects: those(checkedObject),
+  })
+  .transform(({ object_kind: objectKind, config_addr: configAddress, ...rest }) => ({
+    objectKind,
+    configAddress,
+    ...rest,
+  }));
+
 const state = z.object({
-  check_results: those(z.object({ config_addr: text, status: z.enum(["fail", "error"]) })),
+  check_results: those(checkResult),
   resources: those(reader),
 });
 
 /** `document` is a parsed state file. An encrypted one has an empty summary. */
 export function summarizeState(document: unknown): StateSummary {
   const { check_results: checks = [], resources = [] } = state.safeParse(document).data ?? {};
+  // The check results of an earlier release may hold records, which are no checks.
+  const { checkResults = [] } = readRecords({ checkResults: checks }, new DiagnosticList());
+  const failed = checkResults.filter((check) => check.status === "fail" || check.status === "error");
   return {
-    failedChecks: checks.map((check) => check.config_addr).slice(0, 100),
+    failedChecks: failed.map((check) => check.configAddress).slice(0, 100),
     readWorkspaces: [...new Set(resources.flatMap(({ instances }) => instances.map(({ attributes }) => attributes)))],
   };
 }

@@ -1,6 +1,19 @@
-import { type AbsResourceInstance, configResourceOf, formatAbsResource, formatConfigResource } from "@landform/addrs";
+import {
+  type AbsResourceInstance,
+  configResourceOf,
+  formatAbsResource,
+  formatAbsResourceInstance,
+  formatConfigResource,
+} from "@landform/addrs";
 import { addToGroup, invariant } from "@landform/diagnostics";
-import { emptyState, type InstanceState, type ResourceState, type State, type StoredObject } from "@landform/state";
+import {
+  emptyState,
+  type InstanceState,
+  type ResourceState,
+  replaceRecords,
+  type State,
+  type StoredObject,
+} from "@landform/state";
 import type { ObjectMove, RootAddress } from "../root-move.js";
 import { movesManagedObject } from "./follow-moves.js";
 
@@ -33,7 +46,13 @@ export function copyObjects(states: States, moves: readonly ObjectMove[]) {
     const resources = edited.get(to.root) ?? new Map(state.resources);
     resources.set(formatAbsResource(home), { ...home, instances: new Map(home.instances).set(key, moved) });
     edited.set(to.root, resources);
-    copied.set(to.root, { ...state, resources });
+    const address = formatAbsResourceInstance(to.address);
+    const records = states.get(from.root)?.records?.get(formatAbsResourceInstance(from.address)) ?? [];
+    const arriving = records.map((record) => ({ address, record }));
+    copied.set(
+      to.root,
+      replaceRecords({ ...state, resources }, (_, at) => at === address, arriving),
+    );
   }
   return { states: copied, conflicts };
 }
@@ -88,7 +107,8 @@ export function withoutMovedObjects(root: string, state: State, moves: readonly 
     if (resource === undefined || instances.size === 0) resources.delete(name);
     else resources.set(name, { ...resource, instances });
   }
-  return leaving.length === 0 ? state : { ...state, resources };
+  const vacated = new Set(leaving.map(({ from }) => formatAbsResourceInstance(from.address)));
+  return leaving.length === 0 ? state : replaceRecords({ ...state, resources }, (_, address) => vacated.has(address));
 }
 
 export function resourceAt(state: State | undefined, address: AbsResourceInstance): ResourceState | undefined {

@@ -4,7 +4,15 @@ import { concealingMarks, isWhollyKnown, type Value, withMarks } from "@landform
 import { DiagnosticList, hasErrors, isLossReport } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { type Action, type Plan, withDoubtedObjects } from "@landform/plan";
-import { type ApplyJournal, type ProviderOperation, type State, WorkingState } from "@landform/state";
+import {
+  type ApplyJournal,
+  endUnknownCreate,
+  isHealthRecord,
+  type ProviderOperation,
+  replaceRecords,
+  type State,
+  WorkingState,
+} from "@landform/state";
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { findTiedChanges } from "../explanation/tied-changes.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
@@ -50,7 +58,8 @@ export function apply(context: OperationContext, request: ApplyRequest): Promise
     // A doubted object stays in every state that is saved, until a provider with its real settings has missed it too.
     const prior = withDoubtedObjects(request.plan);
     const rollouts = await loadRollouts(request.plan, prior);
-    const start = rollouts?.start ?? prior;
+    // A normal apply without a rollout rule has no members, so it ends their records.
+    const start = rollouts?.start ?? (request.plan.mode === "normal" ? replaceRecords(prior, isHealthRecord) : prior);
     const working = new WorkingState(start);
     restoreUnstorableOutputs(working, request.plan);
     await applyTo(working, { context, request, providers, start, rollouts }, diags);
@@ -134,6 +143,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     begin: (operation) => {
       if (!drain.admits(operation)) return false;
       tally.begin(operation);
+      endUnknownCreate(working, operation);
       // The drain relies on an admitted change being made, even if the apply stops while the journal is written.
       return journal === undefined || beginOperation(operation, journal, interrupted);
     },
@@ -275,6 +285,7 @@ function conclude({ plan, working, checks, context }: ApplyRun): void {
   for (const { name, action } of plan.outputChanges) if (action === "delete") working.removeOutput(name);
   // A failed apply of Terraform leaves such resources behind.
   working.pruneEmptyResources();
+  if (plan.mode === "destroy" && working.snapshot().resources.size === 0) working.setHealthRecords(new Map());
   // Applying a refresh-only plan reads no data sources and checks no resources: only the plan knows the results.
   const results = plan.mode === "refresh-only" ? plan.checkResults : recordedChecks(checks, context.dialect);
   const keepsCheckBlocks = hasFeature(context.dialect, "checkBlockResults");

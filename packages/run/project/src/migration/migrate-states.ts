@@ -3,9 +3,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { type Backend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { type Diagnostic, hasErrors, type Log } from "@landform/diagnostics";
-import { formatStateFile, type State, StateManager, statesEqual } from "@landform/state";
+import { formatStateFile, type State, StateManager, statesEqual, unknownCreatesIn } from "@landform/state";
 import { readOnlyRefusal, writeInPlace } from "@landform/system";
-import { unresolvedCreates } from "../state/assess-journals.js";
 import { type HeldLock, lockLost } from "../state/held-lock.js";
 import { withNotes } from "../state/writer.js";
 import { deleteMigratedCopies, type MigratedFrom } from "./left-copies.js";
@@ -175,7 +174,7 @@ export function isEmpty({ resources, outputs }: State): boolean {
 
 /** A state without objects is still worth copying if it names some that an interrupted run may have created. */
 function hasContent(manager: StateManager): boolean {
-  return !isEmpty(manager.state) || unresolvedCreates(manager).length > 0;
+  return !isEmpty(manager.state) || unknownCreatesIn(manager.state).length > 0;
 }
 
 function isSame(a: StateManager, b: StateManager): boolean {

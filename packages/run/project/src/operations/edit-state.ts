@@ -15,7 +15,7 @@ import {
 } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { commandOf, type Dialect } from "@landform/dialect";
-import { type State, type StoredObject, WorkingState } from "@landform/state";
+import { isHealthRecord, type State, type StoredObject, WorkingState } from "@landform/state";
 import { similarInstance } from "./similar-instance.js";
 
 /** The result of editing a state. Without a `state` there is nothing to save. */
@@ -58,6 +58,7 @@ export function removeInstances(
   for (const address of found) {
     for (const key of working.getInstance(address)?.deposed.keys() ?? []) working.removeObject(address, key);
     working.removeObject(address);
+    working.endRecords(address, isHealthRecord);
   }
   return {
     state: working.snapshot(),

@@ -6,7 +6,15 @@ import {
   quoted,
   type WithDiagnostics,
 } from "@landform/diagnostics";
-import { contentDigest, differencesBetween, fingerprintsOf, type StateDifference } from "@landform/state";
+import {
+  contentDigest,
+  differencesBetween,
+  fingerprintsOf,
+  type StateDifference,
+  unknownCreatesIn,
+  withUnknownCreates,
+} from "@landform/state";
+import { distinct } from "../state/assess-journals.js";
 import type { StateCopy } from "../state/copy-history.js";
 import { noSuchCopy } from "../state/session-copies.js";
 import type { StateSession } from "../state/state-session.js";
@@ -59,9 +67,9 @@ export async function restoreCopy(
     return failed("The restore was cancelled, and the state is unchanged.");
   const warnings = earlier.isOvertaken && differences.length > 0 ? [overtaken] : [];
   // Objects that an interrupted run may have created stay listed.
-  const unresolved = (manager.journal ?? file.journal)?.unresolved ?? [];
-  const journal = unresolved.length === 0 ? undefined : { unresolved };
-  const saved = dryRun ? [] : await pushState(session, { ...file, journal }, true);
+  const unknown = distinct([...unknownCreatesIn(file.state), ...unknownCreatesIn(manager.state)]);
+  const state = withUnknownCreates(file.state, unknown);
+  const saved = dryRun ? [] : await pushState(session, { ...file, state, journal: undefined }, true);
   return { value: hasErrors(saved) ? undefined : differences, diagnostics: [...warnings, ...saved] };
 }
 

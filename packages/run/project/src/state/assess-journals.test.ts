@@ -1,4 +1,4 @@
-import { snapshotDigest } from "@landform/state";
+import { snapshotDigest, unknownCreatesIn, withUnknownCreates } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import {
   formatRecords,
@@ -7,7 +7,7 @@ import {
   snapshotOf,
   stateOf,
 } from "../../../../../tests/support/journal-notation.js";
-import { assessJournals, unresolvedCreates } from "./assess-journals.js";
+import { assessJournals } from "./assess-journals.js";
 
 /** Runs start from `base` unless they say otherwise. */
 const base = snapshotOf(3, "old=0");
@@ -33,13 +33,13 @@ const reminder = (journal, options?) => localRun(journal, { pid: undefined, dige
 function written({ running, next, snapshot = later, ...fields }) {
   const open = { running: recordsOf(running), next: recordsOf(next) };
   const run = { id: "r", digest: snapshotDigest(snapshot), position: 0, batches: 0, ...open, ...fields };
-  return { ...snapshot, journal: { run, unresolved: [] } };
+  return { ...snapshot, journal: { run } };
 }
 
 /** A snapshot into which the first batch of the run "r" was recovered, with two records. */
 function recovered(fields?) {
   const reflects = { position: 2, batches: 1, digest: snapshotDigest(later) };
-  return { ...later, journal: { recovered: { run: "r", serial: 4, reflects, ...fields }, unresolved: [] } };
+  return { ...later, journal: { recovered: { run: "r", serial: 4, reflects, ...fields } } };
 }
 
 function managerOf(stored) {
@@ -250,7 +250,7 @@ describe("a journal is incomplete", () => {
 });
 
 describe("creates whose outcome is unknown", () => {
-  const listing = (operations) => ({ ...base, journal: { unresolved: recordsOf(operations) } });
+  const listing = (operations) => ({ ...base, state: withUnknownCreates(base.state, recordsOf(operations)) });
 
   it.each([
     ["a later snapshot", later],
@@ -274,7 +274,7 @@ describe("creates whose outcome is unknown", () => {
   });
 
   it("are resolved by an import, or by the run that is replayed", () => {
-    expect(formatRecords(unresolvedCreates(managerOf(listing("create old, create a"))))).toBe("create a");
+    expect(formatRecords(unknownCreatesIn(listing("create old, create a").state))).toBe("create a");
     expect(assess(listing("create a, create b"), [localRun(made)]).unresolved).toBe("create b");
   });
 });

@@ -13,6 +13,7 @@ import {
   type State,
   type StateManager,
   snapshotDigest,
+  unknownCreatesIn,
 } from "@landform/state";
 import type { RunRemains } from "./find-remains.js";
 import type { Batch } from "./journal-batches.js";
@@ -72,14 +73,9 @@ export function assessJournals(
     pending,
     settled: rest.filter((run) => !pending.includes(run)).map(({ remains }) => remains),
     reminder,
-    unresolved: distinct([...unresolvedCreates(manager), ...reminded]).filter((each) => mayHaveCreated(each, state)),
+    unresolved: distinct([...unknownCreatesIn(state), ...reminded]).filter((each) => mayHaveCreated(each, state)),
     isIncomplete: proven?.isIncomplete === true || rest.some(({ remains }) => isDamaged(remains, manager)),
   };
-}
-
-/** The creates of earlier runs that the snapshot lists, and that have not been imported since. */
-export function unresolvedCreates({ journal, state }: StateManager): readonly OpenOperation[] {
-  return journal?.unresolved.filter((operation) => mayHaveCreated(operation, state)) ?? [];
 }
 
 /** The last operation on each object. */

@@ -1,13 +1,18 @@
 import { hasErrors } from "@landform/diagnostics";
 import { newestCompared } from "@landform/dialect";
 import {
+  formatRecords,
+  formatStateFile,
+  isDiscardable,
   mayHaveCreated,
-  readCarriedJournal,
   readStateFile,
+  recordsMember,
+  replaceRecords,
   type SideObjects,
   StateManager,
   type StateStore,
-  withCarriedJournal,
+  unknownCreatesIn,
+  withUnknownCreates,
 } from "@landform/state";
 import type { Assessment } from "./assess-journals.js";
 import { listBatches } from "./journal-batches.js";
@@ -50,24 +55,29 @@ export async function recoverKept(kept: KeptState, firstVersion?: string): Promi
 export async function discardInKept({ snapshot }: KeptState): Promise<KeptState> {
   const bare = { snapshot, batches: new Map<string, Uint8Array>() };
   const opened = await open(bare);
-  if (opened?.places.manager.journal === undefined) return bare;
-  opened.places.manager.setJournal(undefined);
-  await opened.places.manager.persist();
+  if (opened === undefined) return bare;
+  const { manager } = opened.places;
+  const state = replaceRecords(manager.state, isDiscardable);
+  if (manager.journal === undefined && state === manager.state) return bare;
+  manager.setJournal(undefined);
+  manager.setState(state);
+  await manager.persist();
   return opened.result;
 }
 
 /** Terraform and OpenTofu drop the list of objects that may have been created. Put back those that `next` still lacks. */
 export function withUnresolvedOf(previous: Uint8Array, next: Buffer): Buffer {
-  const journal = readCarriedJournal(previous);
-  if (typeof journal !== "object" || readCarriedJournal(next) !== undefined) return next;
   const [before, after] = [previous, next].map((each) => readStateFile(each, dialect).value);
-  if (before === undefined || after === undefined) return next;
-  const unresolved = journal.unresolved.filter(
-    (each) => mayHaveCreated(each, before.state) && mayHaveCreated(each, after.state),
-  );
-  if (unresolved.length === 0) return next;
+  if (before === undefined || after === undefined || unknownCreatesIn(after.state).length > 0) return next;
+  const unresolved = unknownCreatesIn(before.state).filter((each) => mayHaveCreated(each, after.state));
+  const state = withUnknownCreates(after.state, unresolved);
+  const { records } = state;
+  if (unresolved.length === 0 || records === undefined) return next;
+  // An earlier version that is being restored may have that member already.
+  if (next.includes(`"${recordsMember}"`))
+    return Buffer.from(formatStateFile({ ...after, state }, "indented", dialect));
   const members = next.toString().trimEnd().slice(0, -1).trimEnd();
-  return Buffer.from(withCarriedJournal(`${members}\n}`, { unresolved }));
+  return Buffer.from(`${members},\n  "${recordsMember}": ${formatRecords(records)}\n}\n`);
 }
 
 interface Opened {

@@ -6,8 +6,10 @@ import {
   type StateManager,
   snapshotDigest,
   statesEqual,
+  unknownCreatesIn,
+  withUnknownCreates,
 } from "@landform/state";
-import { type Assessment, assessJournals, distinct, type ProvenRun, unresolvedCreates } from "./assess-journals.js";
+import { type Assessment, assessJournals, distinct, type ProvenRun } from "./assess-journals.js";
 import { setAside } from "./find-journal.js";
 import { findRemains, type JournalPlaces, type RunRemains } from "./find-remains.js";
 import { incompleteJournal, interrupted, notStored } from "./interrupted-run.js";
@@ -70,7 +72,7 @@ export async function recoverState(recovery: Recovery): Promise<WithDiagnostics<
   for (const { remains } of pending) if (remains.local?.isSetAside === false) setAside(remains.local.file);
   for (const remains of settled) await deleteRemains(remains, recovery);
   if (proven?.remains.id !== undefined) await deleteRemains(proven.remains, recovery);
-  // A state that carries no journal keeps its list in the file.
+  // The journal file keeps the list too, because another tool erases it from the state.
   const listed = proven !== undefined && proven.remains.id === undefined ? proven.remains : reminder;
   if (listed?.local !== undefined) await keepReminder(listed.local.file, unresolved, recovery);
   return {
@@ -99,7 +101,7 @@ export async function recoverInMemory(
 export async function readReminders(places: JournalPlaces): Promise<readonly Diagnostic[]> {
   const { manager, target } = places;
   const found = target && (await inspectJournals({ ...places, sideObjects: undefined }));
-  const unresolved = found?.value?.unresolved ?? unresolvedCreates(manager);
+  const unresolved = found?.value?.unresolved ?? unknownCreatesIn(manager.state);
   return [
     ...(found?.diagnostics ?? []),
     ...(unresolved.length === 0 ? [] : [interrupted(false, unresolved, manager.state)]),
@@ -150,11 +152,11 @@ function store(
   // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
   const lineage = (remains.local ?? remains.stored?.batches[0])?.start.lineage;
   if (!manager.exists && lineage) manager.replace({ ...manager.file(), lineage });
-  takeState(proven, recovery);
+  takeState({ ...proven, state: withUnknownCreates(proven.state, unresolved) }, recovery);
   if (remains.id !== undefined) {
     const serial = manager.serial + 1;
     const reflects = { position, batches, digest: snapshotDigest({ ...manager.file(), serial }) };
-    manager.setJournal({ unresolved, recovered: { run: remains.id, serial, reflects } });
+    manager.setJournal({ recovered: { run: remains.id, serial, reflects } });
   }
   return manager.persist({ raisesSerial: true, isDispensable });
 }

@@ -1,6 +1,14 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type UnknownOutcome, type WithDiagnostics } from "@landform/diagnostics";
-import { instancesEqual, journaledName, mayHaveCreated, type State, WorkingState } from "@landform/state";
+import {
+  instancesEqual,
+  isDiscardable,
+  journaledName,
+  mayHaveCreated,
+  replaceRecords,
+  type State,
+  WorkingState,
+} from "@landform/state";
 import { type Assessment, distinct } from "./assess-journals.js";
 import { hasKnownBatches } from "./find-remains.js";
 import { isDeniedJournal, unknownOutcome } from "./interrupted-run.js";
@@ -73,8 +81,12 @@ export async function discardPending(session: StateSession): Promise<WithDiagnos
   const runs = [proven?.remains, ...pending.map(({ remains }) => remains), ...settled, reminder];
   for (const remains of runs.filter((run) => run !== undefined))
     if (!(await deleteRemains(remains, places))) return { value: undefined, diagnostics: [...diagnostics, notDeleted] };
-  const isCarried = manager.journal?.run !== undefined || (manager.journal?.unresolved.length ?? 0) > 0;
-  if (isCarried) manager.setJournal(undefined);
+  const state = replaceRecords(manager.state, isDiscardable);
+  const isCarried = manager.journal?.run !== undefined || state !== manager.state;
+  if (isCarried) {
+    manager.setJournal(undefined);
+    manager.setState(state);
+  }
   const saved = isCarried ? await manager.persist() : [];
   const problems = isDenied && !hasErrors(saved) ? [...saved, partlyDiscarded] : saved;
   return { value: hasErrors(problems) ? undefined : value, diagnostics: [...diagnostics, ...problems] };

@@ -103,7 +103,7 @@ describe("the final snapshot", () => {
     ["batches", { target: {} }],
     ["snapshots", inSnapshots],
   ])("ends a journal in %s", async (_, options) => {
-    const { play, save, faults, carried } = await startApply({ ...options, unresolved: "create x" });
+    const { play, save, faults, carried } = await startApply(options);
     await play("create a, a=1, end a");
     faults.sideDelayMs = 50;
     expect([await save(), carried()]).toEqual([{}, undefined]);
@@ -117,11 +117,10 @@ describe("the final snapshot", () => {
     const { play, save } = await startApply({
       ...options,
       planned: creates("ab"),
-      unresolved: "create x",
       prior: "old=0+new",
     });
     await play("create a");
-    expect(await save()).toEqual({ ...want, unresolved: "create x" });
+    expect(await save()).toEqual(want);
   });
 
   it("keeps the journal if it fails", async () => {
@@ -137,20 +136,19 @@ describe("the final snapshot", () => {
     expect((await save("b=2")).file).toBe("create a, a=1, end a, b=2, saving 4, saved 4");
   });
 
-  it("keeps the unknown creates of earlier runs, and writes no batch, if no call was made", async () => {
-    const { save, server, carried } = await startApply({ unresolved: "create x", prior: "new=0" });
+  it("writes no batch if no call was made", async () => {
+    const { save, server, carried } = await startApply({ prior: "new=0" });
     const put = vi.spyOn(server.objects, "set");
-    expect([await save(), carried().run]).toEqual([{ unresolved: "create x" }, undefined]);
+    expect([await save(), carried()]).toEqual([{}, undefined]);
     expect(put).not.toHaveBeenCalled();
   });
 
   it("shows that batches which could not be deleted are outdated", async () => {
-    const { play, save, server, carried } = await startApply({ unresolved: "create x" });
+    const { play, save, server, carried } = await startApply();
     await play("create a");
     server.sideFailure = "denied";
     await play("a=1, end a, create b, b=2, end b");
     expect([await save(), carried().run]).toMatchObject([{ batches: "create a" }, { position: 4, running: [] }]);
-    expect(carried().unresolved).toEqual([]);
   });
 
   it("carries nothing if batches never worked", async () => {
@@ -210,5 +208,5 @@ it("reads a snapshot with the heartbeat that releases up to 0.10.0 stored", () =
   const run = { id: "a", position: 0, batches: 0, running: [], next: [] };
   const heartbeat = { lockId: "b", time: 1, leaseMs: 60_000 };
   const snapshot = JSON.stringify({ landform_journal: { version: 1, run: { ...run, heartbeat }, unresolved: [] } });
-  expect(readCarriedJournal(Buffer.from(snapshot))).toEqual({ run, unresolved: [] });
+  expect(readCarriedJournal(Buffer.from(snapshot))).toEqual({ run });
 });

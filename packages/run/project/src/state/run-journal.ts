@@ -317,7 +317,6 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     return this.#batches?.endBatch();
   }
 
-  /** The creates of earlier runs stay on record until an apply that changes something has ended. */
   #carried(isFinal: boolean, batches: number, next: readonly OpenOperation[]): CarriedJournal | undefined {
     if (isFinal && this.#lastBeginAt === undefined) return this.#earlier;
     const isComplete = isFinal && this.#running.size === 0;
@@ -327,7 +326,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     if (this.#carrier === "none") return this.#earlier;
     const running = this.#openOperations();
     const run = { id: this.#id, position: this.#position, batches, running, next };
-    return { run, unresolved: isComplete ? [] : (this.#earlier?.unresolved ?? []) };
+    return { run };
   }
 
   #onFileFailure(problem: string): void {

@@ -1,5 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
-import type { CarriedJournal, CarriedRun, OpenOperation, RecoveryTaint } from "./carried-journal.js";
+import type { CarriedJournal, CarriedRun, OpenOperation } from "./carried-journal.js";
 import { formatOperation } from "./journal-record.js";
 import { readOperation } from "./read-journal.js";
 
@@ -8,13 +8,13 @@ const version = 1;
 
 /** Add the journal to the text of an indented state file. */
 export function withCarriedJournal(stateText: string, journal: CarriedJournal): string {
-  const { run, recovered, unresolved, tainted } = journal;
+  const { run, recovered } = journal;
   const member = JSON.stringify({
     version,
     run: run && { ...run, running: run.running.map(formatOperation), next: run.next.map(formatOperation) },
     recovered,
-    unresolved: unresolved.map(formatOperation),
-    tainted,
+    // Version 1 requires this list. Its entries are records of the state now.
+    unresolved: [],
   });
   return `${stateText.slice(0, stateText.lastIndexOf("\n}"))},\n  "${memberName}": ${member}\n}\n`;
 }
@@ -26,16 +26,10 @@ export function readCarriedJournal(snapshot: Uint8Array): CarriedJournal | "unre
   const member = topLevelMember(bytes.toString());
   if (member === undefined) return undefined;
   if (!isRecord(member) || member.version !== version) return "unreadable";
-  const unresolved = readOperations(member.unresolved);
-  if (unresolved === undefined) return "unreadable";
-  const lists = { unresolved, ...(Array.isArray(member.tainted) && { tainted: member.tainted.filter(isTaint) }) };
-  if (member.run === undefined) return { ...lists, ...readRecovered(member.recovered) };
+  if (readOperations(member.unresolved) === undefined) return "unreadable";
+  if (member.run === undefined) return readRecovered(member.recovered);
   const run = readRun(member.run);
-  return run === undefined ? "unreadable" : { run, ...lists };
-}
-
-function isTaint(value: unknown): value is RecoveryTaint {
-  return isRecord(value) && typeof value.address === "string" && typeof value.identity === "string";
+  return run === undefined ? "unreadable" : { run };
 }
 
 function topLevelMember(text: string): unknown {
@@ -47,8 +41,8 @@ function topLevelMember(text: string): unknown {
   }
 }
 
-function readRecovered(value: unknown): Pick<CarriedJournal, "recovered"> {
-  if (!isRecord(value) || typeof value.run !== "string" || typeof value.serial !== "number") return {};
+function readRecovered(value: unknown): CarriedJournal | undefined {
+  if (!isRecord(value) || typeof value.run !== "string" || typeof value.serial !== "number") return undefined;
   const { position, batches, digest } = isRecord(value.reflects) ? value.reflects : {};
   const isExact = typeof position === "number" && typeof batches === "number" && typeof digest === "string";
   return {

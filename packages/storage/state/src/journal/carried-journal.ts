@@ -8,17 +8,6 @@ export interface CarriedJournal {
   /** Set while an apply is under way. */
   readonly run?: CarriedRun;
   readonly recovered?: RecoveredRun;
-  /** Creates of earlier runs whose outcome is still unknown. */
-  readonly unresolved: readonly OpenOperation[];
-  /** `StateManager` maintains this member. */
-  readonly tainted?: readonly RecoveryTaint[];
-}
-
-/** An object that is tainted only because it was recovered from a run that may still be creating it. */
-export interface RecoveryTaint {
-  readonly address: string;
-  /** A digest of its type and ID, by which it is found after a move. */
-  readonly identity: string;
 }
 
 /** The snapshot with this serial was made from the journal of `run` alone. If that run is still alive, it may replace it. */

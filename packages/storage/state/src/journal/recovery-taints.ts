@@ -1,8 +1,22 @@
 import { createHash } from "node:crypto";
 import { formatAbsResourceInstance } from "@landform/addrs";
-import type { State, StateFile } from "../state.js";
-import type { RecoveryTaint } from "./carried-journal.js";
+import { listRecords, replaceRecords } from "../records/state-records.js";
+import type { State } from "../state.js";
 import { identityOf } from "./snapshot-digest.js";
+
+/** An object that is tainted only because it was recovered from a run that may still be creating it. */
+export interface RecoveryTaint {
+  readonly address: string;
+  /** A digest of its type and ID, by which it is found after a move. */
+  readonly identity: string;
+}
+
+/** The taints that the records of `state` list. */
+export function recordedTaints(state: State): readonly RecoveryTaint[] {
+  return listRecords(state).flatMap(({ address, record }) =>
+    record.kind === "recoveryTaint" ? [{ address, identity: record.identity }] : [],
+  );
+}
 
 /** The tainted objects of `state` at these addresses. */
 export function taintsAt(addresses: readonly string[], state: State): readonly RecoveryTaint[] {
@@ -22,13 +36,13 @@ export function remainingTaints(taints: readonly RecoveryTaint[], state: State):
   return [...new Set(remaining)];
 }
 
-/** `file` with exactly these taints in its journal. It is the same object if it has them already. */
-export function withTaints(file: StateFile, tainted: readonly RecoveryTaint[]): StateFile {
-  const { tainted: listed = [], ...journal } = file.journal ?? { unresolved: [] };
-  if (JSON.stringify(listed) === JSON.stringify(tainted)) return file;
-  if (tainted.length > 0) return { ...file, journal: { ...journal, tainted } };
-  const isEmpty = (journal.run ?? journal.recovered) === undefined && journal.unresolved.length === 0;
-  return { ...file, journal: isEmpty ? undefined : journal };
+/** `state` with records of exactly these taints. */
+export function withTaints(state: State, taints: readonly RecoveryTaint[]): State {
+  return replaceRecords(
+    state,
+    ({ kind }) => kind === "recoveryTaint",
+    taints.map(({ address, identity }) => ({ address, record: { kind: "recoveryTaint", identity } })),
+  );
 }
 
 function taintedObjects({ resources }: State): readonly RecoveryTaint[] {

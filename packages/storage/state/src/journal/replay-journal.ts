@@ -19,6 +19,7 @@ export function replayRecords(records: readonly JournalRecord[], state: State | 
     switch (record.kind) {
       case "begin":
         open.set(journaledName(record), record);
+        endUnknownCreate(working, record);
         break;
       case "end":
         open.delete(journaledName(record));
@@ -41,4 +42,12 @@ export function replayRecords(records: readonly JournalRecord[], state: State | 
     }
   }
   return { state: working.snapshot(), open: [...open.values()] };
+}
+
+/** A create that begins takes the place of an earlier one at its address, whose outcome is unknown. */
+export function endUnknownCreate(
+  working: WorkingState,
+  { address, action }: Pick<OpenOperation, "address" | "action">,
+): void {
+  if (action === "create" || action === "replace") working.endRecords(address, ({ kind }) => kind === "unknownCreate");
 }

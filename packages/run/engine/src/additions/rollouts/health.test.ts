@@ -1,5 +1,5 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { isApplyable, keepHealthRecords } from "@landform/plan";
+import { isApplyable } from "@landform/plan";
 import { describe, expect, it } from "vitest";
 import { counted, rolloutRule, single, TestFleet } from "../../testing/fleet-fixture.js";
 
@@ -86,7 +86,7 @@ describe("a retry takes no further member down", () => {
     expect(disturbed(await fleet.roll("2", afterWave2))).toBe("0 1");
     for (const _ of [1, 2]) expect((await fleet.roll("2", stillDown)).log).toBe("read cluster");
     expect(disturbed(await fleet.roll("2"))).toBe("2");
-    expect(fleet.state.checkResults).toEqual([]);
+    expect(fleet.state.records).toBeUndefined();
   });
 
   it("with only a check of the cluster, after a sibling was added", async () => {
@@ -114,7 +114,7 @@ describe("a member that a target has changed without its other parts", () => {
     const fleet = await TestFleet.create(nodes + checks, rule(2, "test_object.c"));
     for (const _ of [1, 2]) await fleet.roll("2", { request: { targets: [node(2)] } });
     expect((await fleet.roll(value)).log.slice(0, log.length)).toBe(log);
-    expect(fleet.state.checkResults).toEqual([]);
+    expect(fleet.state.records).toBeUndefined();
   });
 
   it("keeps the check of the cluster before its wave", async () => {
@@ -126,7 +126,7 @@ describe("a member that a target has changed without its other parts", () => {
   it("has no record if the target selects all of its parts", async () => {
     const fleet = await TestFleet.create(nodes + checks, rule(1, "test_object.c"));
     await fleet.roll("2", { request: { targets: ["test_object.c"] } });
-    expect(fleet.state.checkResults).toEqual([]);
+    expect(fleet.state.records).toBeUndefined();
   });
 });
 
@@ -210,7 +210,7 @@ describe("a failed update", () => {
   ])("goes first with the value $value", async ({ value, waves }) => {
     const fleet = await failUpdate(updatedNodes);
     expect(disturbed(await fleet.roll(value))).toBe(waves);
-    expect(fleet.state.checkResults).toEqual([]);
+    expect(fleet.state.records).toBeUndefined();
   });
 
   it("leaves the decision to the member's check", async () => {
@@ -237,20 +237,23 @@ describe("a failed update", () => {
     const recordWith = async (secret: string) => {
       const value = `{ image = var.v, token = sensitive("${secret}\${var.v}") }`;
       const fleet = await failUpdate(counted("n", `value = ${value}\n secret = "${secret}\${var.v}"`));
-      return fleet.state.checkResults?.[0]?.objects?.[0]?.failureMessages;
+      return fleet.state.records?.get("test_object.n[1]");
     };
     expect(await recordWith("a")).toEqual(await recordWith("b"));
     expect(await recordWith("a")).toEqual([
-      'Rollout record {"version":1,"kind":"begun"}',
-      expect.stringMatching(
-        /^Rollout record {"version":1,"kind":"failedUpdate","paths":\[\["value","image"\]\],"digest":"\w{16}","changesHidden":true}$/,
-      ),
+      { kind: "begun" },
+      {
+        kind: "failedUpdate",
+        paths: [["value", "image"]],
+        digest: expect.stringMatching(/^\w{16}$/),
+        changesHidden: true,
+      },
     ]);
   });
 
   it("keeps its record through a refresh, a target elsewhere and a move", async () => {
     const fleet = await failUpdate(updatedNodes + single("t", ""));
-    fleet.state = keepHealthRecords({ ...fleet.state, checkResults: undefined }, fleet.state);
+    await fleet.roll("2", { request: { mode: "refresh-only" } });
     await fleet.roll("2", { request: { targets: ["test_object.t"] } });
     const moved = `${updatedNodes.replace('"n" {', '"m" {')}moved {\n from = test_object.n\n to = test_object.m\n}`;
     const files = { "main.tf": moved, "landform.hcl": rolloutRule("test_object.m") };
@@ -360,7 +363,7 @@ describe("after a kill", () => {
       return [];
     };
     await fleet.roll("2", { store });
-    expect(fleet.state.checkResults).toEqual([]);
+    expect(fleet.state.records).toBeUndefined();
     fleet.state = stored[1];
     expect((await fleet.roll("3")).waves).toEqual([`unfinished ${node(1)}`, `sound ${node(0)}`, `sound ${node(2)}`]);
   });

@@ -7,6 +7,7 @@ import {
   type Plan,
   type ResourceInstanceChange,
 } from "@landform/plan";
+import { listRecords, replaceRecords } from "@landform/state";
 import { declaredComponents } from "../../declared-components.js";
 import { variableSources } from "../../evaluate/variable-sources.js";
 import type { OperationContext, PlanRequest } from "../../operation.js";
@@ -80,7 +81,8 @@ export function assemblePlan(parts: PlanParts): Plan {
       relevant ??= relevantAttributes({ config, dialect }, schemas, { changes, outputChanges, moduleOutputs });
       return relevant;
     },
-    previousRunState: results.previousRun.snapshot(),
+    // Its records keep their previous addresses, as its check results do. Those of the prior state have moved.
+    previousRunState: replaceRecords(results.previousRun.snapshot(), () => true, listRecords(request.priorState)),
     priorState: results.refreshed.snapshot(),
     backend: request.backend,
     ...parts.added,

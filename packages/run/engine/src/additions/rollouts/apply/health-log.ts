@@ -2,13 +2,12 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
 import {
   type HealthRecord,
-  healthResults,
+  type HealthRecords,
   isNamedByTarget,
   type Plan,
   type ResourceInstanceChange,
   readHealthRecords,
 } from "@landform/plan";
-import type { CheckResult } from "@landform/state";
 import { objectBefore } from "../../../graph/ordering/object-before.js";
 import type { Vertex } from "../../../graph/vertex.js";
 import type { Findings } from "../../../resource/findings.js";
@@ -48,13 +47,13 @@ export class HealthLog {
     for (const member of members.filter(needsGuard)) this.recordServing(member);
   }
 
-  /** The check results of a state that is stored now. The members of `starting` count as begun, in case of a kill. */
-  results(starting: Wave = []): readonly CheckResult[] {
+  /** The records of a state that is stored now. The members of `starting` count as begun, in case of a kill. */
+  results(starting: Wave = []): HealthRecords {
     const records = new Map(this.#records);
     for (const { change } of starting.filter(isDisturbed).flatMap(({ parts }) => parts)) {
       if (disturbsObject(change)) records.set(nameOf(change), [...this.#get(change), { kind: "begun" }]);
     }
-    return healthResults(records);
+    return records;
   }
 
   /** Returns an executor for the steps that run for good, which records how they end. */
@@ -88,7 +87,7 @@ export class HealthLog {
     for (const { change } of parts.filter(isFlawed)) this.#add(change, { kind: "serving" });
   }
 
-  /** Add the records to the results of the apply. After a success, only a stuck or partly changed member has any. */
+  /** Add the records to the state of the apply. After a success, only a stuck or partly changed member has any. */
   close(run: ApplyRun, hasSucceeded: boolean): void {
     const { plan, context } = run;
     if (hasSucceeded) for (const member of this.#memberOf.values()) this.#clear(member);
@@ -100,8 +99,7 @@ export class HealthLog {
       const { change } = part;
       if (!isNamedByTarget(change.address, plan)) this.#records.set(nameOf(change), recordsOf(change, earlier));
     }
-    for (const { objectKind, configAddress, objects = [] } of this.results())
-      for (const result of objects) run.checks.add({ objectKind, configAddress, result });
+    run.working.setHealthRecords(this.results());
   }
 
   /** A complete plan has seen all members, so the records of anything else are outdated. */

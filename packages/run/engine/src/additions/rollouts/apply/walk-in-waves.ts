@@ -50,7 +50,7 @@ export async function walkInWaves(
   for (const [index, phase] of timetable.phases.entries()) {
     if (phase.kind === "wave" && !host.mayGoOn()) return false;
     onPhase(index);
-    run.working.setCheckResults(log.results(phase.kind === "wave" ? phase.members : []));
+    run.working.setHealthRecords(log.results(phase.kind === "wave" ? phase.members : []));
     if (phase.kind === "wave" && !(await startWave(phase, host, diags))) return false;
     const cut = cutGraph(timetable, index);
     values.show(phase.kind === "gate" ? "present" : "planned");
