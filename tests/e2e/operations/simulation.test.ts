@@ -39,6 +39,8 @@ const seeds = {
   "a child is lost, as in Terraform, and must be named": 10_082,
   "an object would be replaced early with one that is not its parent": 80_414,
   "a user of the same password is replaced through its parent's suffix": 81_736,
+  "a creation takes the name of another type's undecided object": 90_078,
+  "a successor's name is a number that comes from a suffix": 90_273,
 };
 
 /** Histories that end worse than Terraform's, so that landform must name the object and the cure. */
@@ -65,7 +67,7 @@ async function simulate(...args) {
 it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
   const output = await simulate(...ordinarySeeds, ...Object.values(seeds), ...Object.values(namedSeeds));
   // 80414 and 81736 are "staged" for another reason: the cloud ignores an update.
-  expect(output).toMatch(/^37 histories: \d+ equal, \d\d better, 3 named, 2 staged, 0 broken\.$/m);
+  expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 3 named, 2 staged, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 

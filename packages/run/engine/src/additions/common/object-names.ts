@@ -58,11 +58,11 @@ export function identifiersOf(object: Value): readonly string[] {
   return identifiers.flatMap((name) => attributeText(object, name) ?? []);
 }
 
-/** Whether the ID of `object` is only its arguments in `config`, joined. A service cannot have two such objects. */
+/** Whether the ID of `object` is only the strings and numbers in `config`, joined. A service cannot have two such objects. */
 export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): boolean {
   const id = attributeText(object, "id");
   if (id === undefined) return false;
-  const longestFirst = argumentTexts(config, schema).toSorted((one, other) => other.text.length - one.text.length);
+  const longestFirst = argumentScalars(config, schema).toSorted((one, other) => other.text.length - one.text.length);
   const rest = longestFirst.reduce((left, { text }) => left.replace(text, " "), id);
   return rest !== id && !/[\p{L}\p{N}]/u.test(rest);
 }

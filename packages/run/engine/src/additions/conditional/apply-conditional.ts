@@ -126,7 +126,7 @@ async function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun)
   const { obstacles } = schedule.decisions;
   const values = await finalValues(vertex, run);
   const inTheWay = () => [change, ...obstacles.ofCreation(change, values)];
-  const rivals = [change, ...obstacles.rivalsOf(change, values)];
+  const rivals = [change, ...obstacles.rivalsOf(change, values), ...obstacles.rivalsOfOtherTypes(change, values)];
   return schedule.waitForRivals(vertex, rivals, schedule.isAwaited(vertex) ? inTheWay : undefined);
 }
 

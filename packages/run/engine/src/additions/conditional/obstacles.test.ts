@@ -52,6 +52,18 @@ describe("an old object is in the way of a creation", () => {
   });
 });
 
+describe("a creation waits for an old object of another type", () => {
+  const old = table("a", 'name = "a"', forced);
+
+  test.for([
+    ["whose forcing value it takes", named("n", "f$V", 'fixed = $V == 1 ? "x" : "f1"'), "a"],
+    ["but not for a value that it had before", named("n", "f1", 'fixed = "n$V"'), ""],
+    ["but not for a value that forces nothing", named("n", "n", 'fixed = $V == 1 ? "x" : "a"'), ""],
+  ])("%s", async ([, created, want]) => {
+    expect(labelsOf(await ask("rivalsOfOtherTypes", old + created, "n"))).toBe(want);
+  });
+});
+
 describe("an old object is in the way of an update", () => {
   const renamed = table("p", 'name = "p$V"');
   const newOwner = table("p", 'name = "p"', 'owner = "o$V"');

@@ -13,6 +13,7 @@ import {
   isChangedIn,
   isInId,
   namesOf,
+  scalarOf,
   unmarked,
 } from "../common/object-names.js";
 import { ChangedInputs } from "./changed-inputs.js";
@@ -27,6 +28,8 @@ export class Obstacles {
   readonly #blocks: ChangedBlocks;
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
+  /** The old objects, by each present value that may force their replacement. */
+  readonly #oldByForcingValue = new Map<string, Change[]>();
   readonly #inputs: ChangedInputs;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
@@ -42,6 +45,8 @@ export class Obstacles {
     this.#blocks = blocks;
     this.#oldObjects = [...replacements].filter(({ change }) => change.action === "delete-then-create");
     this.#oldByType = Map.groupBy(this.#oldObjects, typeOf);
+    for (const old of this.#oldObjects)
+      for (const text of forcingValuesOf(old)) addToGroup(this.#oldByForcingValue, text, old);
     this.#inputs = new ChangedInputs(this.#oldObjects, blocks);
   }
 
@@ -69,6 +74,17 @@ export class Obstacles {
       );
     });
     return found.filter((old) => old !== change);
+  }
+
+  /**
+   * The old objects of other types that may give up a forcing value which a creation newly takes. Two types can manage
+   * the same remote object, so the late deletion of the old one could remove the new one.
+   */
+  rivalsOfOtherTypes(change: Change, values: Value): readonly Change[] {
+    return argumentScalars(values, this.#blocks.schemaOf(change))
+      .filter(({ path }) => equalAt(path, change.change.before, values) !== true)
+      .flatMap(({ text }) => this.#oldByForcingValue.get(text) ?? [])
+      .filter((old) => typeOf(old) !== typeOf(change));
   }
 
   /**
@@ -141,6 +157,10 @@ export class Obstacles {
 
 function valueKey({ path, text }: ArgumentText): string {
   return `${argumentsAt([path]).join()} ${text}`;
+}
+
+function forcingValuesOf({ requiredReplace, change }: Change): readonly string[] {
+  return requiredReplace.flatMap((path) => scalarOf(valueAt(unmarked(change.before), path)) ?? []);
 }
 
 function mayChangeAt(path: Path, { change }: Change): boolean {
