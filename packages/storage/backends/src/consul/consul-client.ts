@@ -35,6 +35,12 @@ export interface Operation {
 
 type Query = Readonly<Record<string, string>>;
 
+interface CallOptions {
+  readonly query?: Query;
+  readonly body?: string | Uint8Array;
+  readonly signal?: AbortSignal;
+}
+
 export function consulError(message: string): ConsulError {
   return { kind: "consulError", message };
 }
@@ -72,14 +78,19 @@ export class ConsulClient {
 
   /** The keys that start with `prefix` and have no slash after it. */
   async keys(prefix: string): Promise<ConsulResult<readonly string[]>> {
-    const result = await this.#call("GET", `kv/${prefix}`, { keys: "", separator: "/" });
+    const result = await this.#call("GET", `kv/${prefix}`, { query: { keys: "", separator: "/" } });
     if (result.kind !== "ok") return result.status === 404 ? { kind: "ok", value: [] } : result;
     const keys = Array.isArray(result.value) ? result.value.map(String) : [];
     return { kind: "ok", value: keys.filter((key) => !key.endsWith("/")) };
   }
 
   put(path: string, body: string | Uint8Array = "", query: Query = {}): Promise<ConsulResult<unknown>> {
-    return this.#call("PUT", path, query, body);
+    return this.#call("PUT", path, { query, body });
+  }
+
+  /** Gives up after `timeoutMs`, with all its attempts. The status is 404 if the session has ended. */
+  renew(session: string, timeoutMs: number): Promise<ConsulResult<unknown>> {
+    return this.#call("PUT", `session/renew/${session}`, { signal: AbortSignal.timeout(timeoutMs) });
   }
 
   delete(key: string): Promise<ConsulResult<unknown>> {
@@ -91,8 +102,12 @@ export class ConsulClient {
     return this.put("txn", JSON.stringify(operations.map((KV) => ({ KV }))));
   }
 
-  #call(method: string, path: string, query: Query = {}, body?: string | Uint8Array): Promise<ConsulResult<unknown>> {
-    return this.#patience.outlast(() => this.#send(method, path, query, body), isTemporary, {
+  #call(method: string, path: string, options: CallOptions = {}): Promise<ConsulResult<unknown>> {
+    const { signal } = options;
+    // An aborted request must not count as an answer of the server.
+    const isUnanswered = (result: ConsulResult<unknown>): boolean => isTemporary(result) || signal?.aborted === true;
+    return this.#patience.outlast(() => this.#send(method, path, options), isUnanswered, {
+      signal,
       retries: retryDelaysMs.length,
       retryWaitMs: (result, attempts) => Math.max(retryDelaysMs[attempts - 1] ?? 0, askedWaitMs(result) ?? 0),
       askedWaitMs,
@@ -100,18 +115,13 @@ export class ConsulClient {
     });
   }
 
-  async #send(
-    method: string,
-    path: string,
-    query: Query,
-    body: string | Uint8Array | undefined,
-  ): Promise<ConsulResult<unknown>> {
+  async #send(method: string, path: string, { query = {}, body, signal }: CallOptions): Promise<ConsulResult<unknown>> {
     const url = new URL(this.#settings.url);
     url.pathname += path.split("/").map(encodeURIComponent).join("/");
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     const { headers } = this.#settings;
     // A redirect would take the token header to another host.
-    const answer = await this.#http.send({ url, method, headers, redirects: 0, ...(body && { body }) });
+    const answer = await this.#http.send({ url, method, headers, redirects: 0, signal, ...(body && { body }) });
     if (isHttpProblem(answer)) return { ...consulError(answer.message), isTemporary: answer.isTemporary };
     const bytes = await readStateBytes(answer);
     if (isHttpProblem(bytes)) return { ...consulError(bytes.message), isTemporary: bytes.isTemporary };

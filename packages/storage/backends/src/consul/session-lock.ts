@@ -15,6 +15,8 @@ import { type ConsulClient, type ConsulResult, storeResult } from "./consul-clie
 const lockFlags = "3304740253564472344";
 const sessionSettings = JSON.stringify({ Name: "landform state lock", TTL: "15s", LockDelay: "5s" });
 const renewalIntervalMs = 5000;
+/** A stalled renewal must not hold up the next one, because the session lasts for only three intervals. */
+const renewalTimeoutMs = 4500;
 
 interface Holder {
   readonly session: string;
@@ -94,7 +96,7 @@ export class SessionLock implements StateLocking {
   async #renewOrReplace(): Promise<void> {
     const held = this.#held;
     if (held === undefined || this.#isLost) return;
-    const result = await this.#client.put(`session/renew/${held.session}`);
+    const result = await this.#client.renew(held.session, renewalTimeoutMs);
     if (result.kind === "ok" || result.status !== 404) return;
     // Nobody can lock during the session's lock delay.
     for (let attempts = 0; attempts < 7; attempts++) {
