@@ -76,7 +76,7 @@ export {
   isEncryptionProblem,
   type StateEncryption,
 } from "./state-encryption.js";
-export { acquireStateLock, type LockOptions, type LockStep, releaseStateLock } from "./state-lock.js";
+export { acquireStateLock, type LockOptions, type LockStep, releaseStateLock, tryLockOnce } from "./state-lock.js";
 export { StateManager } from "./state-manager.js";
 export {
   type LockAttempt,

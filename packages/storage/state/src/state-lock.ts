@@ -59,7 +59,7 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
   const ended = options.timeoutMs > 0 ? timeoutSignal(options.timeoutMs, options.signal) : undefined;
   let namedId: string | undefined;
   for (let delayMs = firstDelayMs; ;) {
-    const attempt = await tryOnce(locking, info);
+    const attempt = await tryLockOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;
     const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
@@ -75,7 +75,7 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
 }
 
 /** If the answer to a lock request is lost, the run holds a lock that its store does not know of. Release it and retry. */
-async function tryOnce(locking: StateLocking, info: LockInfo): Promise<LockAttempt> {
+export async function tryLockOnce(locking: StateLocking, info: LockInfo): Promise<LockAttempt> {
   const attempt = await locking.tryLock(info);
   if (attempt.kind === "locked") return attempt;
   const holder = attempt.kind === "held" ? attempt.holder : await currentHolder(locking);

@@ -30,7 +30,12 @@ export function encodeHeartbeat(heartbeat: Heartbeat): Uint8Array {
 export async function heartbeatOf(holder: LockInfo, sideObjects: SideObjects): Promise<Heartbeat | undefined> {
   if (!holder.info.startsWith("landform run ")) return undefined;
   const stored = await sideObjects.get(heartbeatName);
-  const json = stored.kind === "done" && stored.value !== undefined ? parse(stored.value) : undefined;
+  return stored.kind === "done" ? decodeHeartbeat(stored.value, holder) : undefined;
+}
+
+/** Undefined unless `bytes` are a heartbeat of `holder`. */
+export function decodeHeartbeat(bytes: Uint8Array | undefined, holder: LockInfo): Heartbeat | undefined {
+  const json = bytes && parse(bytes);
   if (!isRecord(json) || (json.version !== 1 && json.version !== 2)) return undefined;
   const { lockId, time, leaseMs } = json;
   if (lockId !== holder.id || typeof time !== "number" || typeof leaseMs !== "number" || leaseMs <= 0) return undefined;

@@ -26,6 +26,17 @@ async function outcomeOf({ server, acquire }) {
   return `${lock === undefined ? "refused" : "taken over"} after ${seconds} s`;
 }
 
+/** Call `event` when the first unlock has taken effect. `answer` replaces its result. */
+function afterUnlock({ locking }, event, answer?) {
+  const { unlock } = locking;
+  locking.unlock = async (id) => {
+    locking.unlock = unlock;
+    const result = await unlock(id);
+    event();
+    return answer?.() ?? result;
+  };
+}
+
 describe("a holder that has stopped beating", () => {
   it.each([
     { rule: "keeps the lock for its whole lease", age: 60, want: "refused after 0 s" },
@@ -70,11 +81,42 @@ describe("a holder that has stopped beating", () => {
     const held = run.server.lock;
     const { unlock } = run.locking;
     run.locking.unlock = (id, options) => {
-      expect(options).toEqual({ isTakeover: true });
+      expect(options).toEqual(id === "other" ? { isTakeover: true } : undefined);
       beat(run.server, 0, { mayHaveBegun: true });
       return unlock(id);
     };
     expect([await outcomeOf(run), run.server.lock]).toEqual(["refused after 15 s", held]);
+  });
+
+  it("gets its lock back if its heartbeat cannot be read again, and the lock is not free meanwhile", async () => {
+    const run = newRun(lockedServer(61));
+    const held = run.server.lock;
+    const holdersAtRead = [];
+    afterUnlock(run, () => {
+      run.sideObjects.get = () => {
+        holdersAtRead.push(run.server.lock?.operation);
+        return refuse();
+      };
+    });
+    const [{ detail }] = (await run.acquire()).errors;
+    expect([run.server.lock, holdersAtRead]).toEqual([held, ["test"]]);
+    expect(detail).toContain("Its heartbeat could not be read: refused");
+  });
+
+  it("gets its lock back if it announces a change, and the answer to the unlock is lost", async () => {
+    const run = newRun(lockedServer(61));
+    const held = run.server.lock;
+    afterUnlock(run, () => beat(run.server, 0, { mayHaveBegun: true }), refuse);
+    expect([await outcomeOf(run), run.server.lock]).toEqual(["refused after 15 s", held]);
+  });
+
+  it("ends the wait for the lock if it has announced a change, and cannot get its lock back", async () => {
+    const run = newRun(lockedServer(61), { timeoutMs: 99_000 });
+    const { tryLock } = run.locking;
+    run.locking.tryLock = (info) => (info.id === "other" ? refuse() : tryLock(info));
+    afterUnlock(run, () => beat(run.server, 0, { mayHaveBegun: true }));
+    const { errors, seconds } = await run.acquire();
+    expect([errors[0].detail, seconds]).toEqual([expect.stringContaining("could not give it back: refused"), 15]);
   });
 
   it("loses the lock to only one of two waiting runs", async () => {

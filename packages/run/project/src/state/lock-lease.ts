@@ -1,7 +1,7 @@
 import { formatSeconds } from "@landform/backends";
 import { type Diagnostic, sleepUnlessEnded } from "@landform/diagnostics";
-import type { LockAttempt, LockInfo, SideObjects, StateLocking } from "@landform/state";
-import { beatsPerLease, type Heartbeat, heartbeatOf } from "./lock-heartbeat.js";
+import { type LockAttempt, type LockInfo, type SideObjects, type StateLocking, tryLockOnce } from "@landform/state";
+import { beatsPerLease, decodeHeartbeat, type Heartbeat, heartbeatName, heartbeatOf } from "./lock-heartbeat.js";
 import type { Notify } from "./recovery-settings.js";
 
 const missedBeats = 3;
@@ -36,13 +36,7 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
     if (last.mayHaveBegun) return refusal(looksExpired || watchedMs > last.leaseMs ? silentHolder : activeHolder);
     const beatMs = last.leaseMs / beatsPerLease;
     const waitMs = (looksExpired ? missedBeats * beatMs : last.leaseMs) - watchedMs;
-    if (waitMs <= 0)
-      return (
-        (await takeOver(locking, info, holder, options)) ?? {
-          ...attempt,
-          message: `${attempt.message}\n${activeHolder}`,
-        }
-      );
+    if (waitMs <= 0) return takeOver(locking, info, { ...attempt, holder }, options);
     if (looksExpired && isNew) options.notify(watching(holder, last, waitMs));
     if (looksExpired && (await sleepUnlessEnded(Math.min(waitMs, beatMs), options.signal))) return tryLock(info);
     return refusal(
@@ -56,25 +50,49 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
 const activeHolder = "It may have begun to change objects, so no run takes its lock over.";
 const silentHolder = `It has gone silent, but may only be suspended. ${activeHolder}`;
 
+type Refusal = Extract<LockAttempt, { kind: "held" }> & { readonly holder: LockInfo };
+
 /**
- * Unlocking fails if another run was faster, which the new attempt then reports. The result is undefined if the holder has
- * woken up and announced a change since its heartbeat was read. It then gets its lock back.
+ * The holder may have woken up and announced a change since its heartbeat was read, so the heartbeat is read again. That can
+ * take minutes, in which the lock must not be free. Unlocking fails if another run was faster, which the new attempt reports.
  */
 async function takeOver(
   locking: StateLocking,
   info: LockInfo,
-  dead: LockInfo,
+  refusal: Refusal,
   { notify, sideObjects }: TakeoverOptions,
-): Promise<LockAttempt | undefined> {
-  const { kind } = await locking.unlock(dead.id, { isTakeover: true });
-  if (kind === "unlocked" && (await heartbeatOf(dead, sideObjects))?.mayHaveBegun === true) {
-    await locking.tryLock(dead);
-    return undefined;
+): Promise<LockAttempt> {
+  const { holder } = refusal;
+  const released = await locking.unlock(holder.id, { isTakeover: true });
+  const attempt = await tryLockOnce(locking, info);
+  if (attempt.kind === "held" || (attempt.kind !== "locked" && released.kind !== "unlocked")) return attempt;
+  const objection = await findObjection(holder, sideObjects);
+  if (objection === undefined) {
+    if (attempt.kind === "locked") notify(tookOver(holder));
+    return attempt;
   }
-  const attempt = await locking.tryLock(info);
-  const detail = `The lock ${dead.id} of ${dead.who} had no heartbeat for longer than its lease, so this run released it.`;
-  if (attempt.kind === "locked") notify({ severity: "warning", summary: "Took over an expired state lock", detail });
-  return attempt;
+  if (attempt.kind === "locked") await locking.unlock(attempt.id);
+  const restored = await locking.tryLock(holder);
+  const message = `${refusal.message}\n${objection}`;
+  if (restored.kind === "locked") return { ...refusal, message };
+  // Another attempt could find the lock free, and recover the changes of a live run.
+  return { kind: "held", message: `${message}\n${notRestored(holder, restored.message)}`, retryLater: false };
+}
+
+/** Why the holder must get its lock back. A failed read does not show that it is still silent. */
+async function findObjection(holder: LockInfo, sideObjects: SideObjects): Promise<string | undefined> {
+  const stored = await sideObjects.get(heartbeatName);
+  if (stored.kind !== "done") return `Its heartbeat could not be read: ${stored.message}\n${activeHolder}`;
+  return decodeHeartbeat(stored.value, holder)?.mayHaveBegun === true ? activeHolder : undefined;
+}
+
+function notRestored({ who }: LockInfo, problem: string): string {
+  return `This run had released that lock, and could not give it back: ${problem}\nMake sure that the run of ${who} has ended before you try again.`;
+}
+
+function tookOver({ id, who }: LockInfo): Diagnostic {
+  const detail = `The lock ${id} of ${who} had no heartbeat for longer than its lease, so this run released it.`;
+  return { severity: "warning", summary: "Took over an expired state lock", detail };
 }
 
 function lastSeen({ time }: Heartbeat): string {
