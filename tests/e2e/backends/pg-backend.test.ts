@@ -68,6 +68,24 @@ describe.skipIf(!havePostgres)("states in PostgreSQL (needs PostgreSQL)", { time
     expect(await locking.unlock(id)).toEqual({ kind: "unlocked" });
   });
 
+  it("have the server's own time limits from the first change on, also in a new session", async () => {
+    // A trigger records the settings of the session that writes.
+    const { store, locking, id } = await lockedStore("patient");
+    const settings =
+      "SELECT string_agg(setting, ' ' ORDER BY name) FROM pg_settings WHERE name LIKE 'tcp_keepalives_%'";
+    server.query(`CREATE TABLE patient.seen (settings text);
+      CREATE FUNCTION patient.note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO patient.seen ${settings.replaceAll("'", "''")}; RETURN NULL; END';
+      CREATE TRIGGER note AFTER UPDATE ON patient.states EXECUTE FUNCTION patient.note()`);
+    await store.write(Buffer.from("2"));
+    expect(await locking.beginChanges()).toMatchObject({ kind: "done" });
+    await store.write(Buffer.from("3"));
+    server.query(`SELECT pg_terminate_backend(pid, 5000) ${sessionOf(id)}`);
+    await store.write(Buffer.from("4"));
+    const own = server.query(settings);
+    expect(server.query("SELECT * FROM patient.seen")).toBe(`3 30 10\n${own}${own}`);
+    await locking.unlock(id);
+  });
+
   it("are not written after another session has taken the lock", async () => {
     const { store, locking, id } = await lockedStore("taken");
     const steal = `SELECT pg_terminate_backend(pid) ${sessionOf(id)}; SELECT pg_advisory_lock(id) FROM taken.states;\n`;

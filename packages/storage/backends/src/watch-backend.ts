@@ -7,6 +7,7 @@ import {
   type StateHistory,
   type StateLocking,
   type StateStore,
+  type StoreResult,
 } from "@landform/state";
 import type { Backend } from "./backend.js";
 import type { Watchdog } from "./watchdog.js";
@@ -68,13 +69,14 @@ function watchStore(store: StateStore, watchdog: Watchdog): StateStore {
 }
 
 function watchLocking(locking: StateLocking, watchdog: Watchdog): StateLocking {
-  const { holder, confirm } = locking;
+  const { holder, confirm, beginChanges } = locking;
   return {
     endsWithConnection: locking.endsWithConnection === true,
     endsWithProcess: locking.endsWithProcess === true,
     tryLock: (info) => watchdog.watch(() => locking.tryLock(info), failed),
     unlock: (id, options) => watchdog.watch(() => locking.unlock(id, options), failed),
     ...(holder && { holder: () => watchdog.watch(() => holder.call(locking), failed) }),
+    ...(beginChanges && { beginChanges: () => watchdog.watch<StoreResult<void>>(beginChanges.bind(locking), failed) }),
     ...(confirm && { confirm: () => watchdog.watch(confirm.bind(locking), () => "unknown" as const) }),
   };
 }

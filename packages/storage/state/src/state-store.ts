@@ -74,6 +74,8 @@ export interface StateLocking {
   readonly holder?: () => Promise<StoreResult<LockInfo | undefined>>;
   /** For stores without `holder`: check whether the lock that `tryLock` took is still held. */
   readonly confirm?: () => Promise<LockStatus>;
+  /** Called before the first change. From then on, the lock outlasts an outage for as long as its server allows. */
+  readonly beginChanges?: () => Promise<StoreResult<void>>;
   /**
    * The server releases the lock when its holder's connection or session ends, even if that run is only suspended. Such a
    * lock needs no heartbeat.

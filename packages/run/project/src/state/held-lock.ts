@@ -86,6 +86,8 @@ export class HeldLock {
    * A journal cannot serve as this sign, because it may be inside the state, or only on this machine.
    */
   async beginChanges(): Promise<readonly Diagnostic[]> {
+    const prepared = await this.#locking.beginChanges?.();
+    if (prepared !== undefined && prepared.kind !== "done") return [lockNotPrepared(prepared.message)];
     if (this.#sideObjects === undefined || this.#isPinned) return [];
     this.#mayHaveBegun = true;
     // An earlier heartbeat must not arrive after this one.
@@ -242,6 +244,11 @@ function heartbeatRefused(problem: string, isSafe: boolean): Diagnostic {
 
 function changesNotAnnounced(problem: string): Diagnostic {
   const detail = `The heartbeat, which keeps other runs from taking the lock over, could not be written: ${problem}\n\nNothing was changed. Run the command again when the backend accepts writes.`;
+  return { severity: "error", summary: "Failed to keep the state lock", detail };
+}
+
+function lockNotPrepared(problem: string): Diagnostic {
+  const detail = `The lock could not be made to outlast an outage: ${problem}\n\nNothing was changed. Run the command again when the backend answers.`;
   return { severity: "error", summary: "Failed to keep the state lock", detail };
 }
 

@@ -127,6 +127,13 @@ it.each([
 });
 
 describe("beginChanges", () => {
+  it("fails if the store cannot prepare its lock", async () => {
+    const run = newRun();
+    Object.assign(run.locking, { endsWithConnection: true, beginChanges: refuse });
+    const lock = await run.hold();
+    expect(await lock.beginChanges()).toMatchObject([{ summary: "Failed to keep the state lock" }]);
+  });
+
   it("is in the heartbeat before it returns, also if an earlier one is on its way", async () => {
     const { server, sideObjects, hold } = newRun();
     const lock = await hold();

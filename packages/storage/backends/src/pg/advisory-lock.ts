@@ -33,6 +33,7 @@ export class AdvisoryLock implements StateLocking {
   readonly #nameKey: string;
   #held: LockInfo | undefined;
   #loss: PgProblem | undefined;
+  #mayHaveBegun = false;
   /** The keys that we hold exclusively. A pooled session can also have those of other clients. */
   readonly #keys = new Set<string>();
   #sharesCreationKey = false;
@@ -88,6 +89,13 @@ export class AdvisoryLock implements StateLocking {
     return { kind: "done", value: this.#held ?? session?.info };
   };
 
+  /** A run that has begun a change may only be cut off, so the server waits for it as long as for any other client. */
+  readonly beginChanges = async (): Promise<StoreResult<void>> => {
+    this.#mayHaveBegun = true;
+    const result = await this.#connection.query(restoreKeepalives);
+    return isPgProblem(result) ? { kind: "failed", message: result.message } : { kind: "done", value: undefined };
+  };
+
   get #alreadyLocked(): string {
     return `Workspace is already locked: ${this.#target.workspace}`;
   }
@@ -105,6 +113,7 @@ export class AdvisoryLock implements StateLocking {
 
   #forget(): void {
     this.#held = undefined;
+    this.#mayHaveBegun = false;
     this.#connection.keepAlive(undefined);
   }
 
@@ -134,7 +143,8 @@ export class AdvisoryLock implements StateLocking {
     const earlier = await this.#holdingSession(query);
     if (isPgProblem(earlier)) return earlier;
     const problem = earlier?.info.id === id ? await this.#terminate(query, earlier) : undefined;
-    const configured = problem ?? (await query(configureSession, [applicationName(application, id)]));
+    const configured =
+      problem ?? (await query(configureSession(this.#mayHaveBegun), [applicationName(application, id)]));
     if (isPgProblem(configured)) return configured;
     const refusal = await this.#lockKeys(query);
     if (refusal !== undefined) await this.#release(query);
@@ -220,11 +230,20 @@ function applicationName(application: string, id: string): string {
   return application.replaceAll(/[^ -~]/g, "?").slice(0, Math.max(0, 63 - suffix.length)) + suffix;
 }
 
-/** The server keeps an idle holder's session, and ends a vanished holder's within a minute. It may lack some settings. */
-const configureSession = `SELECT set_config(name, wanted, false) FROM pg_settings JOIN (VALUES
-    ('application_name', $1), ('idle_session_timeout', '0'),
-    ('tcp_keepalives_idle', '30'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3')
-  ) AS settings (name, wanted) USING (name)`;
+/**
+ * The server keeps an idle holder's session. Until the first change, it ends a vanished holder's within a minute. It may lack
+ * some settings.
+ */
+function configureSession(mayHaveBegun: boolean): string {
+  const keepalive = (value: number): string => (mayHaveBegun ? "NULL" : `'${value}'`);
+  return `SELECT set_config(name, coalesce(wanted, reset_val), false) FROM pg_settings JOIN (VALUES
+      ('application_name', $1), ('idle_session_timeout', '0'), ('tcp_keepalives_idle', ${keepalive(30)}),
+      ('tcp_keepalives_interval', ${keepalive(10)}), ('tcp_keepalives_count', ${keepalive(3)})
+    ) AS settings (name, wanted) USING (name)`;
+}
+
+const restoreKeepalives =
+  "SELECT set_config(name, reset_val, false) FROM pg_settings WHERE name LIKE 'tcp_keepalives_%'";
 
 const releaseKeys = `SELECT set_config('application_name', $2, false),
     (SELECT bool_and(pg_advisory_unlock(key)) FROM unnest($1::bigint[]) AS key),
