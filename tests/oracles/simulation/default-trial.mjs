@@ -3,15 +3,21 @@ import { dependenciesOf } from "../../support/cloud/graph.mjs";
 import { findDelays, isSameWork, suspectedWrites } from "./delays.mjs";
 import { findWorse, flawsOf, hasFault, isBetter } from "./judge.mjs";
 import { advisedReplacements, conditionalReplacements, plannedLosses } from "./messages.mjs";
-import { createLocalQueue, createQueue, furtherOrders, orderOf, repeats, withSlow } from "./orders.mjs";
+import {
+  createLocalQueue,
+  createQueue,
+  furtherOrders,
+  orderOf,
+  repeats,
+  terraformQuietMs,
+  withSlow,
+} from "./orders.mjs";
 import { recordOutcome } from "./outcome.mjs";
 import { nameOfCall, nodeIdOf } from "./owners.mjs";
 import { findMisreports, isNamed } from "./reports.mjs";
 import { isHarmOfStaging } from "./staging-harms.mjs";
 import { applyWithControl, applyWithLandform, unlimited } from "./ways.mjs";
 
-/** How long Terraform needs to start all the calls that it can. */
-const terraformQuietMs = 100;
 const signsOfAdditions = /only if|deferred|round/i;
 const cureAttempts = 3;
 

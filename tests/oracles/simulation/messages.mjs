@@ -17,12 +17,29 @@ export function advisedReplacements({ output }) {
   return [...new Set([...flags].map(([, address]) => address))].filter((address) => ownersIn(address).length > 0);
 }
 
+/** The lifecycle rule that a diagnostic advises for an object in use. */
+export const advisedRule = ({ output }) => /lifecycle ".*" \{.*\}/.exec(output)?.[0];
+
+/** The addresses that an apply refuses to create, because a killed run may have created them. */
+export function possiblyCreated({ output }) {
+  const [, detail = ""] = output.replace(/^\[\.\] ?/gm, "").split("Error: Objects may already exist");
+  const addresses = detail.match(/(?:module\.\w+\.)?(?:cloud|inner)_\w+\.\w+(?:\[[^\]]+\])?/g) ?? [];
+  return [...new Set(addresses.map((address) => address.replaceAll("\\", "")))];
+}
+
 /** The owners that the closing read lists as gone or emptied. */
 export const namedLosses = ({ output }) =>
   ["Objects were lost with a replaced object", "Objects differ after a replacement"].flatMap((summary) =>
     listedIn(output, summary),
   );
 export const namedIneffectiveUpdates = ({ output }) => listedIn(output, "Update did not take effect");
+
+/** The owners that any of these reports, or that of a deletion with a shared object, lists as wrong. */
+export const namedFaults = (apply) => [
+  ...namedLosses(apply),
+  ...namedIneffectiveUpdates(apply),
+  ...listedIn(apply.output, "Deletion removed an object that is still declared"),
+];
 
 /** These diagnostics list their objects in their second paragraph. -all starts each line with the root. */
 function listedIn(output, summary) {

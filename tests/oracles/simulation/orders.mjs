@@ -1,6 +1,9 @@
 // Orders concurrent writes. An order gives each call a rank, and the waiting call with the lowest goes next.
 import { createHash } from "node:crypto";
 
+/** How long Terraform needs to start all the calls that it can. */
+export const terraformQuietMs = 100;
+
 const seeded = (seed) => (call) =>
   createHash("sha256").update(`${seed} ${call.operation} ${call.owner}`).digest().readUInt32BE() / 2 ** 32;
 const byOperation = (operations, seed) => (call) => operations.indexOf(call.operation) + seeded(seed)(call);

@@ -39,7 +39,8 @@ export async function recordOutcome(world, { apply, queue, trouble, strikes, rec
   return { ...applies.at(-1), before: applies[0].before, output: outputs.join(""), calls, excess, applies, struck };
 }
 
-async function recordApply(world, apply) {
+/** The outcome of one apply, with the cloud's present `intercept`. */
+export async function recordApply(world, apply) {
   const { cloud } = world;
   const before = cloud.objects;
   cloud.calls = [];

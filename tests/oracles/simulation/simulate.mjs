@@ -6,14 +6,21 @@
 //   staged         It is worse, but so is the control if it applies the upstream changes first.
 //   broken         It is worse in another way, goes beyond its plan, hides a loss, or lets an object wait for unrelated work.
 //
+// With --retry, each failed or killed apply is repeated, and its advice is followed. `retry-trial.mjs` has the promises.
+//   kept           The history keeps them.
+//   listed         It breaks one, and `retry-exceptions.mjs` says why.
+//   broken         It breaks one, or it is listed and does not.
+//
 // Usage: npm run simulate -- [OPTIONS] [SEED|FIRST-LAST...]      The default is 10001-10200.
 //   --exact          Compares `exact = true` with Terraform instead. A history is equal, has a known difference, or is different.
+//   --retry          Judges retries instead.
+//   --release=BIN    With --retry, the `bin/landform` of the release with which losses and refusals are compared.
 //   --terraform      Terraform is the control of the default apply.
 //   --spelling=NAME  How the providers spell names: name, identifier, arn or number. Seeds above 10000 choose for themselves.
 //   --way=NAME       Only the histories that are applied in this way: direct, rounds or all. It can be repeated.
 //   --shrink         Prints the smallest form of each history that has a fault.
 //   --verbose        Prints the code, every command with its output, and the calls that write.
-// Needs a build, and for the first two options Terraform 1.11 or newer. LANDFORM names the `bin/landform` of another build, and
+// Needs a build, and for --exact and --terraform, Terraform 1.11 or newer. LANDFORM names the `bin/landform` of another build, and
 // LANDFORM_DEV=1 runs the source. A TMPDIR in memory, such as /dev/shm, saves much time.
 import { parseArgs } from "node:util";
 import { codeOf } from "../../support/cloud/code.mjs";
@@ -22,6 +29,8 @@ import { spellings } from "../../support/cloud/spellings.mjs";
 import { varyHistory } from "../../support/cloud/variations.mjs";
 import { DefaultTrial } from "./default-trial.mjs";
 import { ExactTrial } from "./exact-trial.mjs";
+import { retryExceptions } from "./retry-exceptions.mjs";
+import { RetryTrial } from "./retry-trial.mjs";
 import { shrink } from "./shrink.mjs";
 import { World } from "./world.mjs";
 
@@ -29,6 +38,8 @@ const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     exact: { type: "boolean" },
+    retry: { type: "boolean" },
+    release: { type: "string" },
     terraform: { type: "boolean" },
     spelling: { type: "string" },
     way: { type: "string", multiple: true },
@@ -44,18 +55,24 @@ const seeds = (positionals.length > 0 ? positionals : ["10001-10200"]).flatMap((
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 
-const Trial = options.exact ? ExactTrial : DefaultTrial;
+if (options.retry && options.exact) throw new Error("--retry judges the default apply, so it excludes --exact.");
+if (options.release !== undefined && !options.retry) throw new Error("--release needs --retry.");
+
+const Trial = chooseTrial();
 const worstVerdict = Trial.verdicts.at(-1);
 const log = options.verbose ? console.log : () => {};
 const world = new World(options.shrink ? undefined : log);
 const verdicts = [];
 const totals = { applies: 0, failed: 0, writes: 0 };
+const retryCounts = {};
 try {
   for (const seed of seeds) {
     const history = varyHistory(generateHistory(seed), options.spelling);
     if (options.way && !options.way.includes(history.way)) continue;
     const result = await play(history, printFaults);
-    verdicts.push(result.verdict);
+    verdicts.push(options.retry ? withException(seed, result) : result.verdict);
+    for (const [name, count] of result.counts.flatMap(Object.entries))
+      retryCounts[name] = (retryCounts[name] ?? 0) + count;
     totals.applies += result.applies.length;
     totals.failed += result.applies.filter(({ code }) => code !== 0).length;
     totals.writes += result.applies.flatMap(({ calls }) => calls).length;
@@ -67,24 +84,50 @@ try {
 }
 console.log(summary());
 console.log(`landform made ${totals.writes} writes in ${totals.applies} applies, of which ${totals.failed} failed.`);
+if (options.retry) printRetryCounts(retryCounts);
 process.exitCode = verdicts.includes(worstVerdict) ? 1 : 0;
 
-/** Resolves to the `verdict`, the `faults` and the `index` of the worst commit, and to all `applies` that were judged. */
+function chooseTrial() {
+  if (options.retry) return RetryTrial;
+  return options.exact ? ExactTrial : DefaultTrial;
+}
+
+function withException(seed, { verdict, faults }) {
+  const exception = retryExceptions[seed];
+  if (exception === undefined) return verdict;
+  const isAsListed = faults.length > 0 && faults.every(({ text }) => exception.fault.test(text));
+  console.log(isAsListed ? `${seed} listed: ${exception.reason}` : `${seed} does not have the listed fault alone.`);
+  return isAsListed ? "listed" : "broken";
+}
+
+function printRetryCounts({ commits, retried, advised, unadvised, ...refusals }) {
+  console.log(
+    `Of ${commits} commits, ${retried} were retried, ${advised} needed the advice, and ${unadvised} kept failing without any.`,
+  );
+  if (options.release === undefined) return console.log("Without --release, losses and refusals are not compared.");
+  const { refused = 0, needless = 0, refusedAfterKill = 0, needlessAfterKill = 0 } = refusals;
+  console.log(`Newly refused: ${refused} commits, ${needless} of them needlessly.`);
+  console.log(`Of those, refused for a killed create: ${refusedAfterKill}, ${needlessAfterKill} of them needlessly.`);
+}
+
+/** Resolves to the `verdict`, the `faults` and the `index` of the worst commit, and to all `applies` and `counts`. */
 async function play(history, onFaults) {
   let worst = { verdict: "equal", faults: [] };
-  const applies = [];
+  const [applies, counts] = [[], []];
+  const retrying = { release: options.release, reported: new Set() };
   await world.reset(history.commits[0].graph);
   for (const [index, commit] of history.commits.entries()) {
     world.log(`### Commit ${index + 1}`);
     await world.checkOut(commit);
-    const trial = new Trial(world, history, index, options.terraform ? "terraform" : "exact");
-    const { verdict, faults, applies: made } = await trial.judge();
+    const trial = new Trial(world, history, index, options.terraform ? "terraform" : "exact", retrying);
+    const { verdict, faults, applies: made, counts: counted = {} } = await trial.judge();
+    counts.push(counted);
     applies.push(...made);
     if (faults.length > 0) onFaults?.(history, { verdict, faults, index });
     if (Trial.verdicts.indexOf(verdict) > Trial.verdicts.indexOf(worst.verdict)) worst = { verdict, faults, index };
     if (verdict === worstVerdict) break;
   }
-  return { ...worst, applies };
+  return { ...worst, applies, counts };
 }
 
 function summary() {

@@ -1,6 +1,7 @@
 // The commands with which landform and the control apply one commit. Each way resolves to the result of its last command.
 import { addressOf, nodeOf } from "../../support/cloud/graph.mjs";
 import { writeFiles } from "../../support/directories.mjs";
+import { addAdvisedRule, settleCreates } from "./advice.mjs";
 import { findExcess, findOmissions } from "./plan-limits.mjs";
 import { unlocked } from "./world.mjs";
 
@@ -11,17 +12,22 @@ const wayFlags = { direct: [], rounds: ["-rounds"], all: ["-all"] };
 const roundLimit = 12;
 const replaceFlags = (addresses) => addresses.map((address) => `-replace=${address}`);
 
-/** If a `retired` object's deletion fails for good, as it does in Terraform, the advised rule is added for a second apply. */
+/**
+ * If an apply refuses to repeat a killed run's creates, they are settled for another apply. If a `retired` object's deletion
+ * fails for good, as it does in Terraform, the advised rule is added for another.
+ */
 export async function applyWithLandform(world, way, commit, requested) {
-  const result = await applyOnce(world, way, commit, requested);
-  const rule = /lifecycle ".*" \{.*\}/.exec(result.stdout + result.stderr)?.[0];
-  if (!commit.retired || rule === undefined) return result;
-  writeFiles(world.directory, { "landform.hcl": `${rule}\n` });
-  return applyOnce(world, way, commit, requested);
+  const apply = () => applyOnce(world, way, commit, requested);
+  const printed = ({ stdout, stderr }) => ({ output: stdout + stderr });
+  let result = await apply();
+  while (hasSucceeded(await settleCreates(world, printed(result)))) result = await apply();
+  return commit.retired && addAdvisedRule(world, printed(result)) ? apply() : result;
 }
 
+const hasSucceeded = (results) => results.length > 0 && results.every(({ code }) => code === 0);
+
 /** The result also has `excess`: what the apply of a saved plan did otherwise than the plan showed. */
-async function applyOnce(world, way, { graph, isSaved, parallelism, trouble }, requested) {
+export async function applyOnce(world, way, { graph, isSaved, parallelism, trouble }, requested) {
   const { landform, planFile, cloud } = world;
   const common = [`-parallelism=${parallelism}`, ...(trouble?.kind === "kill" ? [] : [unlocked])];
   const flags = [...wayFlags[way], ...common];

@@ -97,6 +97,8 @@ function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind
       answer("create", { owner: config.owner }, () => cloud.create(kind, withPlainName(config), spell)),
     read: ({ prior, client }) =>
       answer("read", prior, () => (client?.findsNothing ? undefined : cloud.read(kind, withPlainName(prior)))),
+    import: ({ id }) =>
+      answer("read", { id }, () => cloud.objects.find((object) => object.kind === kind && object.id === id)),
     async update({ prior, planned, config }) {
       const settings = withPlainName({ ...planned, secret: config.secret });
       const updated = await answer("update", prior, () => cloud.update(kind, withPlainName(prior), settings));
