@@ -38,7 +38,8 @@ export const namedIneffectiveUpdates = ({ output }) => listedIn(output, "Update 
 export const namedFaults = (apply) => [
   ...namedLosses(apply),
   ...namedIneffectiveUpdates(apply),
-  ...listedIn(apply.output, "Deletion removed an object that is still declared"),
+  ...listedIn(apply.output, "Deletion removed an object that is still declared(?=\n\nAn earlier apply)"),
+  ...ownersInMatches(apply.output, /\S+ (no longer exists|has lost its "\w+") after /g),
 ];
 
 /** These diagnostics list their objects in their second paragraph. -all starts each line with the root. */
