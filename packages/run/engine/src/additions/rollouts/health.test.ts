@@ -225,12 +225,24 @@ describe("a failed update", () => {
     expect(await fleet.roll("1")).toMatchObject({ log: "| update n0", diagnostics: "" });
   });
 
-  it("of the last member warns until a target confirms it", async () => {
+  it("of the last member fails each retry until a target confirms it", async () => {
     const fleet = await TestFleet.create(updatedNodes, rule());
     await fleet.roll("2", { failing: ["update n2"] });
-    for (const _ of [1, 2]) expect((await fleet.roll("2")).diagnostics).toMatch(/^warning: A member of .* may be down/);
+    for (const _ of [1, 2]) expect((await fleet.roll("2")).diagnostics).toMatch(/^error: A member of .* may be down/);
     await fleet.roll("2", { request: { targets: [node(2)] } });
     expect((await fleet.roll("2")).diagnostics).toBe("");
+  });
+
+  it("of the last member lets other changes through, and then fails their apply", async () => {
+    const fleet = await TestFleet.create(updatedNodes, rule());
+    await fleet.roll("2", { failing: ["update n2"] });
+    expect(await fleet.roll("2", { files: { "main.tf": updatedNodes + single("t", "") } })).toMatchObject({
+      log: "create t",
+      diagnostics: expect.stringMatching(/^warning: A member of .*error: A member of .* may be down/s),
+    });
+    expect((await fleet.roll("2", { request: { targets: ["test_object.t"] } })).diagnostics).not.toContain(
+      "may be down",
+    );
   });
 
   it("has a record that no hidden value enters", async () => {

@@ -5,7 +5,7 @@ import type { ApplyVertex } from "../../../graph/vertex.js";
 import { type Findings, nothingFound } from "../../../resource/findings.js";
 import type { ApplyRun } from "../../../walk/apply/apply-run.js";
 import { unmarked } from "../../common/object-names.js";
-import { type AssessedMember, isDisturbed, isServing } from "../members/assess-fleets.js";
+import { type AssessedMember, isDisturbed, isInterrupted, isServing } from "../members/assess-fleets.js";
 import { pendingReads } from "../members/fleets.js";
 import type { GatePhase } from "../timetable/phases.js";
 import { evaluateArguments } from "./evaluate-arguments.js";
@@ -43,7 +43,7 @@ export class Gatekeeper {
   readonly #log: HealthLog;
   /** Those that have passed in any gate of this apply. */
   readonly #passed = new Set<ResourceInstanceChange>();
-  /** Those that have failed without stopping the rollout. They are not read again before their member has changed. */
+  /** Those that may expect the new version. They are not read again before their member has changed. */
   readonly #excused = new Map<ResourceInstanceChange, Result>();
   /** Of the present gate. */
   #results: Result[] = [];
@@ -55,17 +55,18 @@ export class Gatekeeper {
   }
 
   /** Its errors are held back until `judge`, which needs all results of the gate. */
-  async probe(probe: Probe, read: () => Findings | Promise<Findings>): Promise<Findings> {
+  async probe(probe: Probe, gate: GatePhase, read: () => Findings | Promise<Findings>): Promise<Findings> {
+    if (gate.isFollowUp && !this.#hasOthersDown(gate)) return nothingFound;
     const excused = probe.isEarly ? this.#excused.get(probe.vertex.change) : undefined;
     if (excused !== undefined) this.#results.push(excused);
-    if (excused !== undefined || !(await this.#canTell(probe))) return nothingFound;
+    if (excused !== undefined || !(await this.#canTell(probe, gate))) return nothingFound;
     const findings = await read();
     const errors = hasErrors(findings.diagnostics) ? findings.diagnostics : [];
     this.#results.push({ ...probe, errors });
     return errors.length === 0 ? findings : nothingFound;
   }
 
-  /** Call at the end of each gate. Undefined if the rollout goes on. */
+  /** Call at the end of each gate that has no follow-up. Undefined if the rollout goes on. */
   judge(gate: GatePhase): Verdict | undefined {
     const results = this.#results;
     this.#results = [];
@@ -73,13 +74,17 @@ export class Gatekeeper {
     if (this.#run.isStopping()) return undefined;
     const passed = results.filter(({ errors }) => errors.length === 0);
     const failed = results.filter(({ errors }) => errors.length > 0);
-    const real = failed.filter((each) => this.#showsOutage(each, passed, gate) && !isCuredBy(gate, each, failed));
+    const serving = servingSuspects(gate, passed, failed);
+    const isCured = (failure: Result) => isCuredBy(gate, failure, failed, serving);
+    const real = failed.filter((each) => this.#showsOutage(each, passed, gate) && !isCured(each));
     for (const { vertex } of passed) {
       this.#passed.add(vertex.change);
       this.#log.recordRead(vertex.change, true);
     }
-    for (const each of failed) if (!real.includes(each)) this.#excused.set(each.vertex.change, each);
-    for (const member of servingSuspects(gate, passed, failed)) this.#log.recordServing(member);
+    // A repair excuses a failure only until the next gate, which shows whether it has helped.
+    if (!gate.guardsRepair)
+      for (const each of failed) if (!real.includes(each)) this.#excused.set(each.vertex.change, each);
+    for (const member of serving) this.#log.recordServing(member);
     // It does no harm to change a member that is down.
     const isNext = ({ member }: Result) => member !== undefined && isDisturbed(member) && gate.next.includes(member);
     if (real.every(isNext)) return undefined;
@@ -92,13 +97,20 @@ export class Gatekeeper {
     };
   }
 
-  /** A check with other arguments than last time asks for the new version, and might wait for it. */
-  async #canTell({ vertex, member, isEarly, isRequired }: Probe): Promise<boolean> {
+  #hasOthersDown({ members }: GatePhase): boolean {
+    return this.#results.some(({ member, errors }) => errors.length > 0 && member && !members.includes(member));
+  }
+
+  /**
+   * A check with other arguments than last time asks for the new version, and might wait for it.
+   * An interrupted member may have that version already.
+   */
+  async #canTell({ vertex, member, isEarly, isRequired }: Probe, { isFollowUp }: GatePhase): Promise<boolean> {
     if (isRequired) return true;
     if (isEarly && member?.work === "builds" && !isServing(member)) return false;
     const config = (await evaluateArguments(vertex, this.#run))?.config;
     if (config === undefined || !isWhollyKnown(config)) return false;
-    const last = isEarly ? this.#values.presentValue(vertex) : undefined;
+    const last = isEarly && !isFollowUp ? this.#values.presentValue(vertex) : undefined;
     return last === undefined || hasArguments(unmarked(last), unmarked(config));
   }
 
@@ -116,10 +128,19 @@ export class Gatekeeper {
   }
 }
 
-/** A member's check may see the whole cluster. If it fails for all suspects of the next wave, they may be the cause. */
-function isCuredBy({ guardsRepair, next }: GatePhase, failure: Result, failed: readonly Result[]): boolean {
+/**
+ * A member's check may see the whole cluster. If it fails for all suspects of the next wave, they may be the cause.
+ * An interrupted member counts as failed unless it has been found `serving`.
+ */
+function isCuredBy(
+  { guardsRepair, next }: GatePhase,
+  failure: Result,
+  failed: readonly Result[],
+  serving: readonly AssessedMember[],
+): boolean {
   if (!guardsRepair || failure.member === undefined) return false;
   const failsAlike = (member: AssessedMember) =>
+    (isInterrupted(member) && !serving.includes(member)) ||
     failed.some((other) => other.member === member && blockOf(other) === blockOf(failure));
   return next.filter(isDisturbed).every(failsAlike);
 }

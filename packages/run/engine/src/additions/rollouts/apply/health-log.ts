@@ -17,7 +17,8 @@ import { type ChangeStep, isChange } from "../../../walk/apply/change-tally.js";
 import { type AssessedFleet, type AssessedMember, isDisturbed, isServing } from "../members/assess-fleets.js";
 import { describeFailedUpdate } from "../members/failed-updates.js";
 import { disturbsObject, type Part } from "../members/fleets.js";
-import { partlySelected } from "../members/left-out.js";
+import { isComplete, partlySelected } from "../members/left-out.js";
+import { lostByLeavingMembers } from "../members/lost-by-leaving.js";
 import { isMissing } from "../members/missing-parts.js";
 import { hasRecord, recordsOf } from "../members/records-of.js";
 import { needsGuard, type Wave } from "../members/waves.js";
@@ -44,6 +45,8 @@ export class HealthLog {
     // Once the first members have a part that all of them lacked, the others must not pass for unfinished.
     for (const [{ change }, absence] of fleets.flatMap(({ absences }) => [...absences]))
       if (absence === "lostByAll") this.#add(change, { kind: "lostByAll" });
+    for (const address of fleets.flatMap((fleet) => lostByLeavingMembers(fleet, plan)))
+      this.#records.set(address, [{ kind: "lostByAll" }]);
     for (const member of members.filter(needsGuard)) this.recordServing(member);
   }
 
@@ -57,7 +60,12 @@ export class HealthLog {
   }
 
   /** Returns an executor for the steps that run for good, which records how they end. */
-  watch(execute: Executor, vertices: readonly Vertex[], run: ApplyRun): Executor {
+  watch(
+    execute: Executor,
+    vertices: readonly Vertex[],
+    run: ApplyRun,
+    earlyCreations?: ReadonlySet<ResourceInstanceChange>,
+  ): Executor {
     const checks = new Set(this.#fleets.flatMap((fleet) => fleet.checks));
     for (const step of vertices.filter(isChange)) {
       const member = this.#memberOf.get(step.change);
@@ -65,7 +73,8 @@ export class HealthLog {
     }
     const watched = async (step: ChangeStep): Promise<Findings> => {
       const findings = await execute(step);
-      await this.#recordStep(step, findings, run);
+      if (earlyCreations?.has(step.change)) this.#recordEarlyCreation(step, findings, run);
+      else await this.#recordStep(step, findings, run);
       return findings;
     };
     const isWatched = ({ change }: ChangeStep) => this.#memberOf.has(change) || checks.has(change);
@@ -79,6 +88,7 @@ export class HealthLog {
 
   /** The member is in service, in spite of what the state shows against it. */
   recordServing({ parts }: AssessedMember): void {
+    for (const { change } of parts) this.#keepOnly(change, ({ kind }) => kind !== "begun");
     const isFlawed = (part: Part) =>
       isMissing(part, this.#plan) ||
       part.change.deposedKey !== undefined ||
@@ -90,7 +100,8 @@ export class HealthLog {
   /** Add the records to the state of the apply. After a success, only a stuck or partly changed member has any. */
   close(run: ApplyRun, hasSucceeded: boolean): void {
     const { plan, context } = run;
-    if (hasSucceeded) for (const member of this.#memberOf.values()) this.#clear(member);
+    if (hasSucceeded && isComplete(plan)) this.#records.clear();
+    else if (hasSucceeded) for (const member of this.#memberOf.values()) this.#clear(member);
     const earlier = readHealthRecords(plan.previousRunState);
     for (const { change } of this.#fleets.flatMap((fleet) => partlySelected(fleet, plan)).flatMap(({ parts }) => parts))
       if (disturbsObject(change) || hasRecord(change, "changedAlone", earlier))
@@ -104,9 +115,8 @@ export class HealthLog {
 
   /** A complete plan has seen all members, so the records of anything else are outdated. */
   #takeOver(changes: readonly ResourceInstanceChange[]): void {
-    const { previousRunState, targets, excludes } = this.#plan;
-    const earlier = readHealthRecords(previousRunState);
-    if (targets.length + excludes.length > 0) {
+    const earlier = readHealthRecords(this.#plan.previousRunState);
+    if (!isComplete(this.#plan)) {
       for (const [address, records] of earlier)
         this.#records.set(
           address,
@@ -143,6 +153,16 @@ export class HealthLog {
     if (open?.size === 0) this.#clear(member);
     if (isDisturbed(member) || isServing(member) || change.change.action === "read") return;
     for (const { change: read } of open ?? []) if (read.change.action === "read") this.#add(read, { kind: "unread" });
+  }
+
+  /** The member's turn has not begun, so it still counts as serving. It goes before the members that nothing has changed. */
+  #recordEarlyCreation(step: ChangeStep, findings: Findings, run: ApplyRun): void {
+    const member = this.#memberOf.get(step.change);
+    if (member === undefined || hasErrors(findings.diagnostics) || !hasRun(step, findings, run)) return;
+    this.#records.set(nameOf(step.change), [{ kind: "changedAlone" }]);
+    const open = this.#open.get(member);
+    open?.delete(step);
+    if (open?.size === 0) this.#clear(member);
   }
 
   #addFailure(change: ResourceInstanceChange, failure: HealthRecord): void {

@@ -45,7 +45,7 @@ export async function walkInWaves(
   const values = new InstanceValues(built.graph.vertices, run);
   const early = new EarlyArguments(run);
   const gatekeeper = new Gatekeeper(run, values, log);
-  const executeFinally = log.watch(execute, built.graph.vertices, run);
+  const executeFinally = log.watch(execute, built.graph.vertices, run, timetable.earlyCreations);
   const rolling: Rolling = { timetable, run, execute, executeFinally, values, early, gatekeeper };
   for (const [index, phase] of timetable.phases.entries()) {
     if (phase.kind === "wave" && !host.mayGoOn()) return false;
@@ -56,7 +56,9 @@ export async function walkInWaves(
     values.show(phase.kind === "gate" ? "present" : "planned");
     // A later walk may need any provider again.
     await host.walk(cut.graph, { ...walking, execute: waveExecutor(cut, index, rolling), releasesProviders: false });
-    if (phase.kind === "gate") {
+    const following = timetable.phases[index + 1];
+    const hasFollowUp = following?.kind === "gate" && following.isFollowUp && following.fleet === phase.fleet;
+    if (phase.kind === "gate" && !hasFollowUp) {
       const verdict = gatekeeper.judge(phase);
       diags.addAll(verdict?.diagnostics ?? []);
       if (verdict !== undefined && phase.next.length > 0) diags.add(failedGate(phase, verdict));

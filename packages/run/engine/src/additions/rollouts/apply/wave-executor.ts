@@ -46,8 +46,9 @@ export function waveExecutor({ places }: CutGraph, phase: number, rolling: Rolli
       andThen(executeStep(step, phase, rolling.execute, rolling), (findings) =>
         vertex.kind === "apply" ? provisionalRead(findings, step.phase > phase) : provisionalValue(findings, gate),
       );
-    const probe = gate && probeAt(step, gate, phase);
-    return probe === undefined ? execute() : rolling.gatekeeper.probe(probe, execute);
+    if (gate === undefined) return execute();
+    const probe = probeAt(step, gate, phase);
+    return probe === undefined ? execute() : rolling.gatekeeper.probe(probe, gate, execute);
   };
 }
 

@@ -114,13 +114,17 @@ function takeMembers(label: AddressPattern, free: Set<ResourceInstanceChange>): 
     if (address === undefined) continue;
     const steps = matchedSteps(label, change.address);
     const member = members.get(address) ?? { address, key: keysIn(change.address, 0, steps), parts: [] };
-    const names = [...change.address.module.map(({ name }) => name), formatResource(change.address.resource)];
-    const block = names.slice(steps).join(".");
+    const block = blockIn(change.address, steps);
     member.parts.push({ change, isSibling: false, block, keys: keysIn(change.address, steps) });
     members.set(address, member);
     free.delete(change);
   }
   return [...members.values()];
+}
+
+/** The name of an address's block, without the first `steps`. */
+export function blockIn({ module, resource }: AbsResourceInstance, steps: number): string {
+  return [...module.map(({ name }) => name), formatResource(resource)].slice(steps).join(".");
 }
 
 /** The keys of some steps of an address, as one text. The index `0` equals the key `"0"`. */

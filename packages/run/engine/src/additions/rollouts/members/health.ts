@@ -12,7 +12,7 @@ export interface Health {
   /**
    * - `interrupted`: an apply has begun to change the member, and has not brought it back.
    * - `suspect`: it may be down for another reason, or does not exist yet.
-   * - `unconfirmed`: it counts as serving, but a targeted apply has changed it without its other parts.
+   * - `unconfirmed`: it counts as serving, but an apply has changed it without its other parts.
    * - `serving`: nothing speaks against it, or a check has passed in spite of that.
    */
   readonly service: "interrupted" | "suspect" | "unconfirmed" | "serving";

@@ -2,7 +2,13 @@
 
 import { type AbsResourceInstance, formatAbsResourceInstance, matchedSteps } from "@landform/addrs";
 import type { Plan } from "@landform/plan";
+import type { State } from "@landform/state";
 import { type Fleet, keysIn, type Member, memberAddress } from "./fleets.js";
+
+/** Whether the plan has seen all objects. */
+export function isComplete({ targets, excludes }: Plan): boolean {
+  return targets.length + excludes.length === 0;
+}
 
 /** The number of members, including those that the plan leaves out. */
 export function countMembers({ rule, members }: Fleet, plan: Plan): number {
@@ -23,11 +29,15 @@ export function partlySelected({ rule, members }: Fleet, plan: Plan): readonly M
   return members.filter(({ address, key }) => addresses.has(address) || siblingKeys.has(key));
 }
 
-function leftOutObjects({ targets, excludes, changes, priorState }: Plan): readonly AbsResourceInstance[] {
-  if (targets.length + excludes.length === 0) return [];
-  const planned = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
-  return [...priorState.resources.values()]
+/** The addresses of the managed resource instances in `state`. */
+export function managedObjects(state: State): readonly AbsResourceInstance[] {
+  return [...state.resources.values()]
     .filter(({ resource }) => resource.mode === "managed")
-    .flatMap(({ module, resource, instances }) => Array.from(instances.keys(), (key) => ({ module, resource, key })))
-    .filter((address) => !planned.has(formatAbsResourceInstance(address)));
+    .flatMap(({ module, resource, instances }) => Array.from(instances.keys(), (key) => ({ module, resource, key })));
+}
+
+function leftOutObjects(plan: Plan): readonly AbsResourceInstance[] {
+  if (isComplete(plan)) return [];
+  const planned = new Set(plan.changes.map(({ address }) => formatAbsResourceInstance(address)));
+  return managedObjects(plan.priorState).filter((address) => !planned.has(formatAbsResourceInstance(address)));
 }

@@ -4,9 +4,9 @@ import { formatAbsResourceInstance, formatConfigResource } from "@landform/addrs
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { abridge, type Diagnostic, memoize } from "@landform/diagnostics";
 import { commandFor, shellWord } from "@landform/dialect";
-import { type HealthRecord, isNamedByTarget, type Plan, readHealthRecords } from "@landform/plan";
+import { type HealthRecord, isApplyable, isNamedByTarget, type Plan, readHealthRecords } from "@landform/plan";
 import { declaredBlocks } from "../../../declared-blocks.js";
-import { errorAt, warningAt } from "../../../diagnostics.js";
+import { errorAt } from "../../../diagnostics.js";
 import type { OperationContext } from "../../../operation.js";
 import { blockNameOf } from "../../common/changed-blocks.js";
 import { type AssessedFleet, type AssessedMember, isDisturbed, isInterrupted } from "../members/assess-fleets.js";
@@ -22,30 +22,41 @@ export interface StuckPart {
   readonly part: Part;
 }
 
-/** An error if the plan disturbs others beside a stuck member, and otherwise a warning until a person confirms it. */
-export function findHold(
-  fleet: AssessedFleet,
-  plan: Plan,
-  { config, dialect }: Pick<OperationContext, "config" | "dialect">,
-): Diagnostic | undefined {
-  const all = stuckParts(fleet, plan, config);
+type Context = Pick<OperationContext, "config" | "dialect">;
+
+/**
+ * An error if the plan disturbs others beside a stuck member, or if no apply would follow that could fail for it.
+ * Otherwise a warning, until a person confirms the member.
+ */
+export function findHold(fleet: AssessedFleet, plan: Plan, context: Context): Diagnostic | undefined {
+  const all = stuckParts(fleet, plan, context.config);
   const isNamed = ({ change }: Part) => isNamedByTarget(change.address, plan);
   const unconfirmed = all.filter(({ part }) => !isNamed(part));
   const others = changesAtOnce(fleet) ? [] : fleet.members.filter((each) => isDisturbed(each) && !isInterrupted(each));
   // A target on the whole fleet confirms nothing. One on the stuck member may also select a seed that it depends on.
   const isHeld = unconfirmed.length > 0 ? others.length > 0 : others.some(({ parts }) => parts.some(isNamed));
-  const stuck = isHeld ? all : unconfirmed;
+  if (isHeld && all.length > 0)
+    return errorAt(undefined, `Rollout of ${fleet.rule.pattern.text} is held`, describeStuck(all, context));
+  const error = unconfirmedMembers(fleet, plan, context);
+  return error !== undefined && isApplyable(plan) ? { ...error, severity: "warning" } : error;
+}
+
+/** The error with which an apply ends while a member is stuck, so that a retry does not pass for a success. */
+export function unconfirmedMembers(fleet: AssessedFleet, plan: Plan, context: Context): Diagnostic | undefined {
+  const stuck = stuckParts(fleet, plan, context.config).filter(
+    ({ part }) => !isNamedByTarget(part.change.address, plan),
+  );
   if (stuck.length === 0) return undefined;
+  return errorAt(undefined, `A member of ${fleet.rule.pattern.text} may be down`, describeStuck(stuck, context));
+}
+
+function describeStuck(stuck: readonly StuckPart[], { dialect }: Context): string {
   const names = abridge(
     stuck.map(({ part }) => formatAbsResourceInstance(part.change.address)),
     10,
   ).join(", ");
   const targets = [...new Set(stuck.flatMap(targetsFor))].map((address) => `-target=${shellWord(address)}`);
-  const detail = `The last change of ${names} has failed, and may have taken that member out of service. This plan would not try it again, and no health check shows whether it works.\n\nGive it a change, such as an earlier or corrected configuration, and it goes first. If it works by now, confirm that with:\n\n  ${commandFor(dialect.target)} apply ${targets.join(" ")}`;
-  const label = fleet.rule.pattern.text;
-  return isHeld
-    ? errorAt(undefined, `Rollout of ${label} is held`, detail)
-    : warningAt(undefined, `A member of ${label} may be down`, detail);
+  return `The last change of ${names} has failed, and may have taken that member out of service. This plan would not try it again, and no health check shows whether it works.\n\nGive it a change, such as an earlier or corrected configuration, and it goes first. If it works by now, confirm that with:\n\n  ${commandFor(dialect.target)} apply ${targets.join(" ")}`;
 }
 
 export function stuckParts(fleet: AssessedFleet, plan: Plan, root: ModuleNode): readonly StuckPart[] {

@@ -16,6 +16,11 @@ export interface GatePhase {
   readonly guardsRepair: boolean;
   /** The members whose own checks it reads, beside those of the whole fleet. */
   readonly members: readonly AssessedMember[];
+  /**
+   * It reads only the checks of the wave's interrupted members, and only if another member has failed in the gate before.
+   * Those members are likely to be down, so their checks could wait for a long time. Both gates are judged together.
+   */
+  readonly isFollowUp?: boolean;
 }
 
 export interface WavePhase {
@@ -37,7 +42,7 @@ export function phasesOf(fleets: readonly RollingFleet[]): readonly Phase[] {
   return fleets.flatMap((fleet) => {
     const gates = gatesOf(fleet);
     const waves = fleet.waves.flatMap((members, index): readonly Phase[] => [
-      ...ifItReads(gates.get(members)),
+      ...withFollowUp(gates.get(members)),
       { kind: "wave", fleet, members, number: index + 1 },
     ]);
     // The schedule drops from this last gate what the closing walk has just read.
@@ -46,8 +51,8 @@ export function phasesOf(fleets: readonly RollingFleet[]): readonly Phase[] {
   });
 }
 
-export function readsOf({ fleet, members }: GatePhase): readonly ResourceInstanceChange[] {
-  return [...fleet.checks, ...members.flatMap(pendingReads)];
+export function readsOf({ fleet, members, isFollowUp }: GatePhase): readonly ResourceInstanceChange[] {
+  return [...(isFollowUp ? [] : fleet.checks), ...members.flatMap(pendingReads)];
 }
 
 /** The members that are in no wave. */
@@ -56,8 +61,15 @@ export function idleMembers({ members, waves }: RollingFleet): readonly Assessed
   return members.filter((member) => !inWaves.has(member));
 }
 
-function ifItReads(gate: GatePhase | undefined): readonly Phase[] {
-  return gate === undefined || readsOf(gate).length === 0 ? [] : [gate];
+function ifItReads(gate: GatePhase): readonly Phase[] {
+  return readsOf(gate).length === 0 ? [] : [gate];
+}
+
+function withFollowUp(gate: GatePhase | undefined): readonly Phase[] {
+  if (gate === undefined) return [];
+  const members = gate.guardsRepair ? gate.next.filter(isInterrupted) : [];
+  const first = { ...gate, members: gate.members.filter((member) => !members.includes(member)) };
+  return [...ifItReads(first), ...ifItReads({ ...gate, members, isFollowUp: true })];
 }
 
 /** All others in a cluster of nine. Without a limit, the reads would grow with the square of the fleet. */
@@ -74,7 +86,9 @@ function gatesOf(fleet: RollingFleet): ReadonlyMap<Wave, GatePhase> {
     const guardsRepair = !next.some(needsGuard);
     const mayTakeDown = next.some((member) => isDisturbed(member) && !isInterrupted(member));
     const followsRepair = index > 0 && next.some(isDisturbed);
-    if (guardsRepair && !(guardsRepairs && (mayTakeDown || followsRepair))) continue;
+    // A member that an apply has left behind may be up again, which only its own check can show.
+    const mayBeBack = !mayTakeDown && next.some((member) => isDisturbed(member) && pendingReads(member).length > 0);
+    if (guardsRepair && !mayBeBack && !(guardsRepairs && (mayTakeDown || followsRepair))) continue;
     const isFirst = previous?.guardsRepair !== guardsRepair;
     const peers = peersOf(fleet, index, idle, isFirst ? fleet.members.length : Math.max(mostPeers, fleet.size));
     // The members of the wave itself show whether a check can pass before the change.

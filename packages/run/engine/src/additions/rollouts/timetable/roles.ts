@@ -9,7 +9,7 @@ import { idleMembers, type Phase } from "./phases.js";
 
 /** What a vertex of the apply graph is to the waves. */
 export type Role =
-  /** A step of a member, which runs in the phase of its wave. */
+  /** A step of a member, which runs in the phase of its wave, or of the first wave if it is an early creation. */
   | { readonly kind: "member"; readonly member: AssessedMember; readonly phase: number }
   /** A read of a member that is in no wave. Gates repeat it, and no wave waits for it. */
   | { readonly kind: "idle"; readonly member: AssessedMember }
@@ -23,9 +23,14 @@ export type Role =
   | { readonly kind: "passive" }
   | { readonly kind: "barrier" };
 
-/** Returns a function that gives the role of each vertex of `graph`. */
-export function findRoles(graph: Graph<Vertex>, phases: readonly Phase[], plan: Plan): (vertex: Vertex) => Role {
-  const ofChanges = rolesOfChanges(phases);
+/** Returns a function that gives the role of each vertex of `graph`. The `early` creations join their fleet's first wave. */
+export function findRoles(
+  graph: Graph<Vertex>,
+  phases: readonly Phase[],
+  early: ReadonlySet<ResourceInstanceChange>,
+  plan: Plan,
+): (vertex: Vertex) => Role {
+  const ofChanges = rolesOfChanges(phases, early);
   const unconfirmed = new Set<Vertex>(unconfirmedChecks(graph.vertices, plan));
   const invoking = new Set(
     plan.invocations.map(({ trigger }) => trigger && formatConfigResource(configResourceOf(trigger.resource))),
@@ -67,13 +72,18 @@ const value: Role = { kind: "value" };
 const passive: Role = { kind: "passive" };
 const barrier: Role = { kind: "barrier" };
 
-function rolesOfChanges(phases: readonly Phase[]): ReadonlyMap<ResourceInstanceChange, Role> {
+function rolesOfChanges(
+  phases: readonly Phase[],
+  early: ReadonlySet<ResourceInstanceChange>,
+): ReadonlyMap<ResourceInstanceChange, Role> {
   const roles = new Map<ResourceInstanceChange, Role>();
+  let firstWave = 0;
   for (const [index, phase] of phases.entries()) {
     if (phase.kind === "wave") {
+      if (phase.number === 1) firstWave = index;
       for (const member of phase.members) {
-        const role: Role = { kind: "member", member, phase: index };
-        for (const { change } of member.parts) roles.set(change, role);
+        for (const { change } of member.parts)
+          roles.set(change, { kind: "member", member, phase: early.has(change) ? firstWave : index });
       }
     } else if (phase.kind === "closing") {
       for (const member of idleMembers(phase.fleet))

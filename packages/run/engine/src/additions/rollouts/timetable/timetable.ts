@@ -1,8 +1,9 @@
-import type { Plan } from "@landform/plan";
+import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import type { BuiltApplyGraph } from "../../../graph/build-apply-graph.js";
 import { ChangedBlocks } from "../../common/changed-blocks.js";
 import type { RollingFleet } from "../members/waves.js";
 import { setEarliestPhases, setLatestPhases } from "./bounds.js";
+import { earlyCreations } from "./early-creations.js";
 import { findGates, type Gates } from "./gates.js";
 import { type Phase, phasesOf } from "./phases.js";
 import { findRoles } from "./roles.js";
@@ -14,18 +15,22 @@ export interface Timetable {
   /** Each after its dependencies. */
   readonly steps: readonly Step[];
   readonly gates: Gates;
+  /** The creations that run before the waves of their members. */
+  readonly earlyCreations: ReadonlySet<ResourceInstanceChange>;
 }
 
 export function makeTimetable(built: BuiltApplyGraph, fleets: readonly RollingFleet[], plan: Plan): Timetable {
   const { graph, configVertices, input, facts } = built;
   const phases = phasesOf(fleets);
-  const steps = draftSteps(graph, findRoles(graph, phases, plan));
-  const gates = findGates(steps, phases, new ChangedBlocks(plan.changes, configVertices, { ...input, facts }));
+  const blocks = new ChangedBlocks(plan.changes, configVertices, { ...input, facts });
+  const early = new Set(fleets.flatMap((fleet) => earlyCreations(fleet, blocks)));
+  const steps = draftSteps(graph, findRoles(graph, phases, early, plan));
+  const gates = findGates(steps, phases, blocks);
   setEarliestPhases(steps);
   setLatestPhases(steps, gates.needs);
   assignPhases(steps, phases);
   postponeDestructions(steps);
-  return { phases, steps, gates };
+  return { phases, steps, gates, earlyCreations: early };
 }
 
 /**

@@ -1,0 +1,30 @@
+// A plan has no change for a vanished object of a member that leaves. If a revert keeps that member, it lacks the object.
+
+import {
+  type AbsResourceInstance,
+  configResourceOf,
+  formatAbsResourceInstance,
+  formatConfigResource,
+  matchedSteps,
+} from "@landform/addrs";
+import { type Plan, readHealthRecords } from "@landform/plan";
+import type { AssessedFleet } from "./assess-fleets.js";
+import { blockIn } from "./fleets.js";
+import { managedObjects } from "./left-out.js";
+
+/** The addresses of the objects that all members have lost, and that the plan does not create again. */
+export function lostByLeavingMembers({ rule, absences }: AssessedFleet, plan: Plan): readonly string[] {
+  const blocks = new Set([...absences].filter(([, absence]) => absence === "lostByAll").map(([{ block }]) => block));
+  const blockOf = (address: AbsResourceInstance) => {
+    const steps = matchedSteps(rule.pattern, address);
+    return steps > 0 ? blockIn(address, steps) : formatConfigResource(configResourceOf(address));
+  };
+  const ofLostBlocks = managedObjects(plan.previousRunState).filter((address) => blocks.has(blockOf(address)));
+  const recorded = [...readHealthRecords(plan.previousRunState)]
+    .filter(([, records]) => records.some(({ kind }) => kind === "lostByAll"))
+    .map(([address]) => address);
+  const present = managedObjects(plan.priorState);
+  const planned = plan.changes.flatMap(({ address, previousAddress }) => [address, previousAddress]);
+  const others = new Set([...present, ...planned].map(formatAbsResourceInstance));
+  return [...ofLostBlocks.map(formatAbsResourceInstance), ...recorded].filter((address) => !others.has(address));
+}
