@@ -8,8 +8,11 @@ import { haveTerraform } from "../../support/sandbox.js";
 
 const script = fileURLToPath(new URL("../../oracles/rollouts/oracle.mjs", import.meta.url));
 
-/** The single seeds have rare events, or have shown a fault. */
-const seeds = ["1-28", "34", "40", "42", "89", "93", "118", "173", "195", "284"];
+/** The single seeds have rare events, or have shown a fault. Without retries, reverts also meet unfinished waves. */
+const runs = [
+  ["--retries=0", "1-20", "34", "40", "42", "89", "93", "118", "173", "195", "284", "8011", "8062"],
+  ["21-28", "7170", "8097", "8153", "8191"],
+];
 const events = [
   "first apply with no capacity",
   "first apply with slow boot",
@@ -23,6 +26,7 @@ const events = [
   "failed update with effect",
   "kill",
   "kill without a journal",
+  "same command again",
   "retry",
   "refresh",
   "revert",
@@ -41,8 +45,12 @@ it.skipIf(!haveTerraform)(
   "keeps seeded fleets up through mishaps and failures, and repairs them (needs terraform)",
   { timeout: 600_000 },
   async () => {
-    const output = await runOracle(...seeds);
-    expect(output).toMatch(/^(\d+) fleets: \1 hold, 0 fail\.$/m);
+    let output = "";
+    for (const args of runs) {
+      const result = await runOracle(...args);
+      expect(result).toMatch(/^\d+ fleets: .*, 0 fail\.$/m);
+      output += result;
+    }
     for (const event of events) expect(output).toMatch(new RegExp(`(^|, )${event}: `, "m"));
   },
 );

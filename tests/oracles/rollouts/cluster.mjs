@@ -7,6 +7,11 @@ export function membersOf(shape, keys) {
   return [...keys, ...(shape.seed === "member" ? ["seed"] : [])];
 }
 
+/** Two objects with the same name are copies of each other. */
+export function nameOf({ kind, member, role }) {
+  return `${kind} ${member ?? role}`;
+}
+
 /**
  * A member is up if one of its nodes has booted, is neither sick nor dead, and has its disk if it needs one.
  * Where there is a health check, a new or updated node boots only when a check waits for it, which is the slowest that it can be.
@@ -15,8 +20,9 @@ export class Cluster {
   /**
    * Plain data, so that a kill can be played back. `served` has the members that have been up, and have not left.
    * `casualties` has those that went down without a call, until they are up again.
+   * `orphans` has the IDs of the objects that a killed apply has created, and not recorded.
    */
-  data = { objects: {}, serial: 0, served: [], casualties: [] };
+  data = { objects: {}, serial: 0, served: [], casualties: [], orphans: [] };
   shape;
   /** The members that the present code declares. */
   wanted = [];
@@ -26,11 +32,17 @@ export class Cluster {
   intercept = async (_call, perform) => perform();
   /** Gets each member that a call takes down. */
   onDown = (_member) => {};
+  /** Gets each member that comes up. */
+  onUp = (_member) => {};
   /** Gets each member whose node or disk a call stops or deletes, whether it was up or not. */
   onDisturbed = (_member) => {};
 
   get objects() {
     return Object.values(this.data.objects);
+  }
+
+  get orphans() {
+    return this.objects.filter(({ id }) => this.data.orphans.includes(id));
   }
 
   /** The members that have served, and are not up. */
@@ -104,6 +116,11 @@ export class Cluster {
     this.data.casualties.push(...(members ?? []));
   }
 
+  /** The operator deletes `objects` by hand. */
+  remove(objects) {
+    for (const { id } of objects) delete this.data.objects[id];
+  }
+
   /** The sickness ends, and the nodes that it has kept down come up by themselves. */
   recover() {
     const { sick } = this;
@@ -154,7 +171,6 @@ export class Cluster {
 
   /** What a person sees: each object, with the names of others in place of their IDs. `outputs` are treated alike. */
   describe(outputs) {
-    const nameOf = ({ kind, member, role }) => `${kind} ${member ?? role}`;
     const lines = this.objects.map((object) => {
       const { id, revision, hasBooted, ...settings } = object;
       return `${nameOf(object)}: ${JSON.stringify(Object.entries(settings).sort(([a], [b]) => a.localeCompare(b)))}`;
@@ -188,6 +204,7 @@ export class Cluster {
 
   #takeStock(wereUp) {
     for (const member of wereUp.filter((each) => !this.isUp(each))) this.onDown(member);
+    for (const member of this.up.filter((each) => !wereUp.includes(each))) this.onUp(member);
     const hasLeft = (member) => !this.wanted.includes(member) && this.#nodesOf(member).length === 0;
     const served = new Set([...this.data.served, ...this.wanted.filter((member) => this.isUp(member))]);
     this.data.served = [...served].filter((member) => !hasLeft(member));

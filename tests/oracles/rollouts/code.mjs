@@ -36,6 +36,15 @@ export function nodeAddressOf(shape, key) {
   return first.startsWith("module.") ? `${first}.fleet_node.node` : first;
 }
 
+/** The address of an object of the cluster. */
+export function addressOf(shape, { kind, member, role }) {
+  const peer = role?.match(/^peers of (.*)/)?.[1];
+  if (kind === "object" && peer === undefined) return `fleet_object.${role}`;
+  const name = { node: "node", attachment: "data", file: "inventory", object: "peers" }[kind];
+  const node = nodeAddressOf(shape, member ?? peer);
+  return node.replace("fleet_node.node", `fleet_${kind}.${name}`);
+}
+
 function block(header, lines) {
   const body = lines.filter(Boolean).map((line) => `  ${line}\n`);
   return `${header} {\n${body.join("")}}\n`;

@@ -1,19 +1,23 @@
 // Plays the history of one fleet as its operator would, and judges each apply.
 import { createRandom } from "../../support/random.mjs";
 import { errorPrefix } from "./cluster.mjs";
-import { codeOf, nodeAddressOf } from "./code.mjs";
+import { addressOf, codeOf, nodeAddressOf } from "./code.mjs";
 import { generateFleet, withoutTrap } from "./fleet.mjs";
+import { Outcomes } from "./outcomes.mjs";
 import { Promises } from "./promises.mjs";
-import { deadForGood, isHold, lacksPeers, repairsAfter } from "./repairs.mjs";
+import { deadForGood, isHold, lacksPeers, possibleOrphans, repairsAfter } from "./repairs.mjs";
 import { withTrouble } from "./trouble.mjs";
 
 class Fault extends Error {}
 
 const outdatedPeers = "Objects have old values of other members";
 
-/** Resolves to the first `fault`, if there is one, and the `events` that the history has met. */
-export async function playFleet(world, seed, hasRule) {
-  const history = new History(world, seed, hasRule);
+/**
+ * Resolves to the first `fault`, if there is one, and the `events` that the history has met.
+ * The operator repeats each failed command up to `retries` times.
+ */
+export async function playFleet(world, seed, { hasRule, retries }) {
+  const history = new History(world, seed, hasRule, retries);
   try {
     await history.play();
     return { events: history.events };
@@ -30,6 +34,8 @@ class History {
   #shape;
   #random;
   #hasRule;
+  #retries;
+  #outcomes;
   #values;
   /** Of the present episode. */
   #promises;
@@ -38,12 +44,14 @@ class History {
   /** A lock costs a process, and only a journal needs one. */
   #lock = "-lock=false";
 
-  constructor(world, seed, hasRule) {
+  constructor(world, seed, hasRule, retries) {
     this.#world = world;
     this.#fleet = generateFleet(seed);
     this.#shape = this.#fleet.shape;
     this.#random = createRandom(seed);
     this.#hasRule = hasRule;
+    this.#retries = retries;
+    this.#outcomes = new Outcomes(world.cluster);
   }
 
   async play() {
@@ -107,6 +115,7 @@ class History {
     for (const member of victims) {
       if (kind === "death") cluster.kill(member);
       if (kind !== "taint") continue;
+      this.#outcomes.noteTaint(member);
       const result = await this.#world.landform(["taint", "-lock=false", nodeAddressOf(this.#shape, member)]);
       this.#expectSuccess(result, "taint fails");
     }
@@ -115,9 +124,10 @@ class History {
   async #meetTrap() {
     const { trap } = this.#shape;
     if (this.#hasRule) {
+      const staying = this.#values.keys.filter((key) => this.#world.cluster.nodeOf(key) !== undefined);
       const { isRefused } = await this.#apply({ mayRefuse: true });
       // If one wave replaces all members that stay, the plan may have an order after all.
-      if (!isRefused && this.#values.keys.length > this.#shape.size) throw new Fault(`not refused: ${trap}`);
+      if (!isRefused && staying.length > this.#shape.size) throw new Fault(`not refused: ${trap}`);
       if (isRefused) this.events.push("refusal");
     }
     this.#shape = withoutTrap(this.#shape);
@@ -204,23 +214,55 @@ class History {
     await this.#world.landform(["apply", "-refresh-only", "-auto-approve", this.#lock]);
   }
 
+  /** Run one command, and repeat it while it fails. Only the first attempt meets the `trouble`. */
+  async #apply({ trouble, ...options } = {}) {
+    let result = await this.#attempt({ ...options, trouble });
+    for (let retry = 0; retry < this.#retries && result.code !== 0; retry++) {
+      this.events.push("same command again");
+      result = await this.#attempt(options);
+    }
+    const addresses = possibleOrphans(result);
+    if (addresses.length === 0) return result;
+    await this.#discard(addresses);
+    const next = await this.#apply(options);
+    if (possibleOrphans(next).length > 0) throw new Fault("the apply is still refused after -discard");
+    return next;
+  }
+
+  /** The operator deletes those of the named objects that exist, and no others. */
+  async #discard(addresses) {
+    const { cluster } = this.#world;
+    const found = cluster.orphans.filter((orphan) => addresses.includes(addressOf(this.#shape, orphan)));
+    this.events.push(found.length > 0 ? "refusal for an orphan" : "refusal without an orphan");
+    cluster.remove(found);
+    for (const address of addresses) {
+      const result = await this.#world.landform(["state", "recover", "-discard", address]);
+      this.#expectSuccess(result, "-discard fails");
+    }
+  }
+
   /** `size` is the rule's `rollout` for this apply alone. */
-  async #apply({ trouble, targets = [], replace = [], size = this.#shape.size, mayRefuse = false } = {}) {
+  async #attempt({ trouble, targets = [], replace = [], size = this.#shape.size, mayRefuse = false }) {
     const world = this.#world;
     const { cluster } = world;
     this.#startCheckout(size);
     cluster.declare(this.#shape, this.#values.keys);
     const hadUnhealthy = cluster.unhealthy.length > 0;
     const faults = this.#promises.watch({ size, isTargeted: targets.length > 0 });
+    const judgeOutcome = this.#outcomes.watch(this.#values, { targets, replace });
     const flags = [...targets.map((each) => `-target=${each}`), ...replace.map((each) => `-replace=${each}`)];
     const result = await withTrouble(world, this.#random, trouble, () => this.#runApply(flags));
     cluster.onDown = cluster.onDisturbed = () => {};
     this.#noteEvents(result, trouble);
-    if (faults.length > 0) throw new Fault(faults[0]);
+    const fault = faults[0] ?? judgeOutcome(result);
+    if (fault !== undefined) throw new Fault(fault);
+    // No error can name an orphan without a journal, or after a revert, so the operator looks for them at once.
+    if (!this.#shape.recovery || this.#retries === 0) cluster.remove(cluster.orphans);
 
     const hasOwnError = result.code !== 0 && !result.output.includes(errorPrefix);
     const isRefused = hasOwnError && result.writes === 0;
-    if (hasOwnError && !(isRefused && mayRefuse) && !this.#isDocumentedStop(result))
+    const isExpected = mayRefuse || (this.#promises.wasKilled && possibleOrphans(result).length > 0);
+    if (hasOwnError && !(isRefused && isExpected) && !this.#isDocumentedStop(result))
       throw new Fault(`${isRefused ? "a needless refusal" : "an error of landform's own"} (${firstError(result)})`);
     // Without a check, a member whose failed update has taken effect has nothing left to apply.
     const isNoticed = this.#shape.check !== "none" && targets.length === 0;
@@ -239,13 +281,11 @@ class History {
     if (this.#checkouts === "first") this.#checkouts = "none";
   }
 
-  #noteEvents({ output, hasStruck, failedUpdates, failedChecks }, trouble) {
-    const isKilled = hasStruck && trouble.kind === "kill";
+  #noteEvents({ output, hasStruck, failedUpdates, isKilled }, trouble) {
     this.events.push("apply");
     if (hasStruck) this.events.push(isKilled && !this.#shape.recovery ? "kill without a journal" : trouble.kind);
     if (output.includes("Unhealthy:")) this.events.push("failed check");
     if (!isKilled && failedUpdates.some(({ hasEffect }) => hasEffect)) this.events.push("failed update with effect");
-    this.#promises.noteFailedChecks(failedChecks);
     if (isKilled) this.#promises.noteKill();
     else this.#failedUpdates.push(...failedUpdates);
   }

@@ -2,7 +2,7 @@
 
 /** Judges the applies of one episode, which starts with a healthy fleet. */
 export class Promises {
-  /** The members that a state may show as unhealthy. A repair of one of them need not wait for a check. */
+  /** The members that the state shows as unhealthy. The repair of one need not wait for a check, until it is up again. */
   #suspects;
   #cluster;
   #wasKilled = false;
@@ -12,14 +12,15 @@ export class Promises {
     this.#cluster = cluster;
     this.#suspects = new Set(suspects);
     this.#lateDeath = lateDeath;
+    cluster.onUp = (member) => this.#suspects.delete(member);
+  }
+
+  get wasKilled() {
+    return this.#wasKilled;
   }
 
   noteKill() {
     this.#wasKilled = true;
-  }
-
-  noteFailedChecks(members) {
-    for (const member of members) this.#suspects.add(member);
   }
 
   /** The result collects the broken promises of the next apply, which may have `size` members down. */
@@ -30,8 +31,8 @@ export class Promises {
     const takenDown = [];
     // After a kill, nobody knows which members of the last wave are sound.
     const damaged = this.#wasKilled || isTargeted ? [] : cluster.down;
-    /** The rest of a wave that has begun: a killed one is repaired without a check, and none sees a death at once. */
-    let unwarned = this.#wasKilled ? size - 1 : 0;
+    /** The rest of a wave that has begun, which cannot see a death. */
+    let unwarned = 0;
 
     cluster.onDisturbed = (member) => {
       disturbed.add(member);
@@ -49,7 +50,6 @@ export class Promises {
         faults.push("a sound member goes down before a sick one is repaired");
       if (takenDown.includes(member)) faults.push("one apply takes a member down twice");
       takenDown.push(member);
-      this.#suspects.add(member);
       if (takenDown.length === this.#lateDeath?.after && this.#strike(takenDown.slice(-size))) unwarned = size - 1;
     };
     return faults;

@@ -12,6 +12,14 @@ export function lacksPeers({ output }) {
   return /^Error: Value of a later member is not available/m.test(output);
 }
 
+/** The addresses for which an apply was refused because a killed one may have created them. */
+export function possibleOrphans({ output }) {
+  const start = output.search(/^Error: Objects may already exist/m);
+  if (start === -1) return [];
+  const operands = Array.from(output.slice(start).matchAll(/^ +\S+ state recover -discard (.+)/gm), ([, each]) => each);
+  return operands.flatMap((line) => line.split(" ")).map((word) => word.replaceAll("'", ""));
+}
+
 /** The applies that may follow the failed `result`, each with a `name` and its options. The gentlest comes first. */
 export function repairsAfter(result, cluster, values) {
   const { shape, wanted, unhealthy } = cluster;

@@ -1,7 +1,7 @@
 // Delays the calls of one apply, and kills it or fails one of its calls.
 import { setTimeout } from "node:timers/promises";
 
-/** Time for the calls that have ended to reach the journal. `withoutOrphans` deals with those that do not. */
+/** Time for the calls that have ended to reach the journal. Those that do not leave orphans. */
 const settleMs = 15;
 
 /** How often a check looks for a quorum. A count and not a time, so that a busy machine changes nothing. */
@@ -13,13 +13,14 @@ export async function withTrouble(world, random, trouble, apply) {
   let writes = 0;
   let hasStruck = false;
   const failedUpdates = [];
-  const failedChecks = [];
   /** @type {Promise<object> | undefined} */
   let atKill;
 
   async function kill(call, perform) {
-    // A creation that nobody has recorded leaves an orphan, which the operator would delete.
-    if (trouble.isAfterEffect && call.operation !== "create") perform();
+    const { served } = cluster.data;
+    if (trouble.isAfterEffect) perform();
+    // A new member has not joined as long as it is only an orphan.
+    if (call.operation === "create") cluster.data.served = served;
     world.log(`  killed at: ${call.operation} ${call.kind} ${call.subject}`);
     await setTimeout(settleMs);
     return world.snapshot();
@@ -54,15 +55,14 @@ export async function withTrouble(world, random, trouble, apply) {
 
   cluster.intercept = (call, perform) =>
     intercept(call, perform).catch((error) => {
-      const { operation, kind, subject } = call;
-      if (["check", "health"].includes(kind)) failedChecks.push(subject);
+      const { operation, subject } = call;
       if (["stop", "update"].includes(operation)) failedUpdates.push({ subject, hasEffect: operation === "update" });
       throw error;
     });
   const result = await apply();
   cluster.intercept = async (_call, perform) => perform();
   if (atKill) world.restore(afterKill(await atKill, cluster.shape));
-  return { ...result, writes, hasStruck, failedUpdates, failedChecks };
+  return { ...result, writes, hasStruck, failedUpdates, isKilled: atKill !== undefined };
 }
 
 function attempt(perform) {
@@ -76,16 +76,15 @@ function attempt(perform) {
 /** With `recovery = false` the journal stays on the machine, and the next run is on another one. */
 function afterKill({ files, data }, { recovery, check }) {
   const kept = Object.entries(files).filter(([name]) => recovery || !name.includes("journal"));
-  const objects = withoutOrphans(data.objects, kept);
   // Without a check, nothing waits for a node, so an interrupted restart ends by itself.
   if (check === "none")
-    for (const object of Object.values(objects)) if (object.kind === "node") object.hasBooted = true;
-  return { files: Object.fromEntries(kept), data: { ...data, objects } };
+    for (const object of Object.values(data.objects)) if (object.kind === "node") object.hasBooted = true;
+  return { files: Object.fromEntries(kept), data: { ...data, orphans: orphansAmong(data.objects, kept) } };
 }
 
-/** The operator deletes the objects that neither the state nor the journal knows. */
-function withoutOrphans(objects, files) {
+/** The IDs of the objects that neither the state nor the journal knows. */
+function orphansAmong(objects, files) {
   const records = files.flatMap(([name, text]) => (/tfstate$|journal/.test(name) ? text : [])).join("");
   const isRecorded = (id) => new RegExp(`"id": ?"${id}"`).test(records);
-  return Object.fromEntries(Object.entries(objects).filter(([id]) => isRecorded(id)));
+  return Object.keys(objects).filter((id) => !isRecorded(id));
 }
