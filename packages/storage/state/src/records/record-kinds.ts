@@ -12,7 +12,7 @@ export type HealthRecord =
   | { readonly kind: "failedCreation" }
   | { readonly kind: "failedDeletion" }
   | FailedUpdate
-  /** An apply has changed the object while `-target` or `-exclude` left out other objects of its member, such as a check. */
+  /** An apply has changed the object without the other objects of its member, such as a check: under `-target`, or before its wave. */
   | { readonly kind: "changedAlone" }
   /** No member had this object left, so its absence says nothing about this one. */
   | { readonly kind: "lostByAll" }
