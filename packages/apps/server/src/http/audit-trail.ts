@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@landform/diagnostics";
+import { runAttributes } from "@landform/http";
 import type { SettingChanges } from "../database/schema.js";
 import { isId } from "../ids.js";
 import type { TokenRecord } from "../store/tokens.js";
@@ -12,7 +13,7 @@ export interface AuditTrail {
   links: readonly string[];
   /** The ID and the name of the object that was created or changed. */
   result: readonly string[];
-  /** The attributes and relationships of the object before the request and in the answer, without the encrypted ones. */
+  /** The attributes and relationships of the object before the request and in the answer, without the secret ones. */
   before?: Readonly<Record<string, unknown>> | undefined;
   after?: Readonly<Record<string, unknown>> | undefined;
   /** Set if the route's scope does not say whose log the change belongs in. */
@@ -54,9 +55,17 @@ export function emptyTrail(): AuditTrail {
 /** These members are secret or stored encrypted, and the audit log is not. */
 const encrypted = ["value", "url", "token", "email-addresses", "users"];
 
-/** A run's `variables` are values, while those of a team's access are a right. */
-function isEncrypted(type: string, member: string): boolean {
-  return encrypted.includes(member) || (type === "runs" && member === "variables");
+/**
+ * A run's `variables` are values, while those of a team's access are a right. The key in an address can be a secret, and
+ * an entry outlasts its run.
+ */
+const secretInRuns = [
+  "variables",
+  ...runAttributes.filter(({ kind }) => kind === "addresses" || kind === "address").map(({ name }) => name),
+];
+
+function mayBeSecret(type: string, member: string): boolean {
+  return encrypted.includes(member) || (type === "runs" && secretInRuns.includes(member));
 }
 
 interface AnsweredResource {
@@ -71,7 +80,7 @@ export function noteAnswer(trail: AuditTrail, resource: AnsweredResource, isNew:
   const { type, id, attributes, relationships } = resource;
   noteResult(trail, id, attributes);
   const all = Object.entries({ ...attributes, ...relationships });
-  trail.after = Object.fromEntries(all.filter(([name]) => !isEncrypted(type, name)));
+  trail.after = Object.fromEntries(all.filter(([name]) => !mayBeSecret(type, name)));
   if (isNew) trail.before = {};
 }
 
