@@ -97,6 +97,8 @@ describe("a run that is killed", () => {
       );
     }
     box.write({ "main.tf": sleeper.replace("60s", "0s") });
+    expect((await box.run(["apply", "-auto-approve", "-no-color"])).stderr).toContain("Objects may already exist");
+    expect((await box.run(["state", "recover", "-discard", "time_sleep.s"])).code).toBe(0);
     expect((await box.run(["apply", "-auto-approve", "-no-color"])).code).toBe(0);
     expect((await box.run(["plan", "-no-color"])).stdout).not.toContain("interrupted");
   });
@@ -116,6 +118,7 @@ describe("a run that is killed", () => {
     expect(refused.stdout + refused.stderr).not.toContain("have been added to the state");
     expect(refused.stderr).toContain("Saved plan is stale");
     box.write({ "main.tf": before + sleeper.replace("60s", "0s") });
+    await box.run(["state", "recover", "-discard", "time_sleep.s"]);
     await box.run(["plan", "-out=new"]);
     expect((await box.run(["apply", "-no-color", "new"])).stdout).toContain("1 added");
   });
@@ -195,6 +198,7 @@ describe("a run that is killed", () => {
       const suspected = new Set(stdout.match(/(?<=local_file\.f\[)\d+(?=\] \(create\))/g));
       const files = filesIn(box);
       expect(files.filter((file) => !known.has(file) && !suspected.has(file))).toEqual([]);
+      await box.run(["state", "recover", "-discard"]);
     }
     expect((await box.run(["apply", "-auto-approve", "-no-color"])).code).toBe(0);
     expect((await box.run(["plan", "-no-color"])).stdout).toContain("No changes.");

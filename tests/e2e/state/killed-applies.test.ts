@@ -32,6 +32,7 @@ it.each(["auto", "snapshots", "off"])("keeps the lock of an apply whose remote j
   expect([code, text]).toEqual([1, expect.stringContaining("It has gone silent")]);
   await ok("force-unlock", "-force", /force-unlock (\S+)/.exec(text)[1]);
   expect(await ok("plan", "-no-color")).toContain(journal === "off" ? "2 to add" : "An earlier run was interrupted");
+  await ok("state", "recover", "-discard");
   await ok("apply", "-auto-approve");
 });
 

@@ -32,7 +32,8 @@ it("keeps a killed apply's lock until force-unlock, and then names what it may h
   const box = await checkout(chain("true"));
   const { stderr } = await box.run(["plan", "-no-color", "-lock-timeout=1s"]);
   expect(stderr).not.toContain("silent");
-  await box.run(["force-unlock", "-force", /force-unlock (\S+)/.exec(stderr)[1]]);
+  const unlocked = await box.run(["force-unlock", "-force", /force-unlock (\S+)/.exec(stderr)[1]]);
+  expect(unlocked.stdout).toContain("landform state recover -discard 'terraform_data.a'");
   const { code, stdout } = await box.run(["plan", "-no-color"]);
   expect(stdout).toMatch(/- terraform_data\.a \(create\)/);
   expect([code, server.locks.size]).toEqual([0, 0]);

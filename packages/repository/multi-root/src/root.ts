@@ -148,6 +148,8 @@ export interface RootsRun {
   readonly lockTimeoutMs: number;
   /** The plans will be neither saved nor applied. */
   readonly isOnlyShown?: boolean;
+  /** See `RunHooks.allowUnknownCreates`. */
+  readonly allowUnknownCreates?: boolean;
   /** The plan options for every root. Callers must reject those that are declared with `needsOneRoot`. */
   readonly options?: RequestOptions;
   /** Texts to mask in all events, diagnostics and plans. */

@@ -55,7 +55,7 @@ export {
   connectionSchema,
 } from "./providers/provisioner-schemas.js";
 export { schemasByMode } from "./providers/schemas.js";
-export { moveObjects as followMovedBlocks } from "./refactoring/move-objects.js";
+export { addressAfterMoves, moveObjects as followMovedBlocks } from "./refactoring/move-objects.js";
 export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";

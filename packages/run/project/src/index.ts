@@ -183,6 +183,7 @@ export {
   validateProject,
 } from "./run-operation.js";
 export type { StateCopy } from "./state/copy-history.js";
+export { discardAddresses } from "./state/discard-addresses.js";
 export type { SavedState } from "./state/errored-state.js";
 export { findLocking } from "./state/find-locking.js";
 export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
@@ -190,10 +191,17 @@ export { discardInKept, type KeptState, pendingInKept, recoverKept, withUnresolv
 /** @public */
 export type { PendingObject } from "./state/pending-objects.js";
 export { describeObjects } from "./state/pending-objects.js";
-export { adoptPending, discardPending, findPending, type PendingRecovery } from "./state/resolve-pending.js";
+export {
+  adoptPending,
+  discardPending,
+  findPending,
+  findUnknownCreates,
+  type PendingRecovery,
+} from "./state/resolve-pending.js";
 export type { StateOptions } from "./state/state-options.js";
 export { StateSession } from "./state/state-session.js";
 export { writerExcerptOf, writerOf } from "./state/state-writer.js";
+export { settlingSteps } from "./state/unknown-creates.js";
 export { staticEvaluationContext } from "./static-evaluation.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";

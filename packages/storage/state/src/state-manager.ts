@@ -12,6 +12,7 @@ import {
 } from "./journal/recovery-taints.js";
 import { snapshotDigest } from "./journal/snapshot-digest.js";
 import { isEncryptedState } from "./read-state-file.js";
+import { withoutSettledCreates } from "./records/unknown-creates.js";
 import type { State, StateFile } from "./state.js";
 import { type EncryptionProblem, isEncryptionProblem, type StateEncryption } from "./state-encryption.js";
 import type { StateStore } from "./state-store.js";
@@ -228,7 +229,7 @@ export class StateManager {
   async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite, isDispensable = false } = options;
     this.#recoveryTaints = remainingTaints(this.#recoveryTaints, this.state);
-    const file = { ...this.file(), state: withTaints(this.state, this.#recoveryTaints) };
+    const file = { ...this.file(), state: withTaints(withoutSettledCreates(this.state), this.#recoveryTaints) };
     const differs =
       this.#stored === undefined ||
       file.journal !== this.#stored.journal ||

@@ -98,8 +98,13 @@ export class Team {
     return { code, output };
   }
 
+  /** If an apply refuses because objects may already exist, the team accepts a second one, and tries again. */
   async succeeds(tool: Tool, command: string): Promise<string> {
-    const { code, output } = await this.run(tool, command);
+    const first = await this.run(tool, command);
+    const advice = first.output.includes("Objects may already exist") ? first.output : "";
+    const addresses = Array.from(advice.matchAll(/state recover -discard '(.+)'$/gm), ([, each]) => each);
+    if (addresses.length > 0) await this.succeeds(tool, `state recover -discard ${addresses.join(" ")}`);
+    const { code, output } = addresses.length > 0 ? await this.run(tool, command) : first;
     assert.equal(code, 0, `${tool} cannot go on: ${command}`);
     return output;
   }

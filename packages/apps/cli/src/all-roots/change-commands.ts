@@ -21,7 +21,7 @@ import { writePlanBytes } from "@landform/project";
 import { flag } from "@landform/system";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
-import { laterRounds } from "../operations/approval.js";
+import { laterRounds, repeatedCreatesRisk } from "../operations/approval.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
@@ -201,7 +201,7 @@ function applyCommand(name: "apply" | "destroy"): Command {
       const result = await applyRoots(
         first,
         { policies, onPlan, ...progress, reviewers, ...(replan && { replan }) },
-        { ...run, onEvent },
+        { ...run, onEvent, allowUnknownCreates: reviewers.length > 0 },
       );
       // A command spelled out here would lack the selection and the variables, and so could change much more.
       const advice = fresh ? "Run the same command again" : "Create and apply a new plan with the same options";
@@ -230,9 +230,13 @@ async function approve({ context, run, mayAsk }: Job, { mode, roots }: RootsPlan
     "refresh-only": "want to record these changes in the states",
   }[mode];
   const later = roots.some(isUnfinished) ? `${laterRounds}\n` : "";
+  const repeated = changing.flatMap(({ name, content }) =>
+    (content?.plan.origin.repeatedCreates ?? []).map((address) => `${address} in ${name}`),
+  );
+  const risk = repeated.length === 0 ? "" : `${repeatedCreatesRisk(repeated)}\n`;
   const question = {
     query: `Do you ${action} in ${rootList(changing.map(({ name }) => name))}?`,
-    description: `${later}Only 'yes' will be accepted to approve.`,
+    description: `${risk}${later}Only 'yes' will be accepted to approve.`,
   };
   return (await ask(question, context, run.signal)) === "yes";
 }

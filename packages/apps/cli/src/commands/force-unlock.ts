@@ -1,5 +1,12 @@
 import { ownNameOf } from "@landform/dialect";
-import { findLocking, openProject } from "@landform/project";
+import {
+  findLocking,
+  findUnknownCreates,
+  openProject,
+  type Project,
+  StateSession,
+  settlingSteps,
+} from "@landform/project";
 import { describeLock } from "@landform/state";
 import { flag, parseFlags } from "@landform/system";
 import type { Command, CommandContext } from "../command.js";
@@ -63,7 +70,20 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
   const detail = "Other runs can lock the state again.\n";
   const text = terminal.style.green(`${ownNameOf(dialect)} state has been successfully unlocked!\n\n${detail}`);
   showMessage(context, { ...prose(detail), text });
+  await showUnknownCreates(context, project);
   return 0;
+}
+
+/** The lock is gone in any case, so a state that cannot be read is left for the next run to report. */
+async function showUnknownCreates(context: CommandContext, project: Project): Promise<void> {
+  const { value: session } = await StateSession.open(project, { recovers: false });
+  if (session === undefined) return;
+  const creates = await findUnknownCreates(session).finally(() => session.close());
+  if (creates.length === 0) return;
+  const intro =
+    "The interrupted apply may have created objects that the state lacks. Look for each before you apply again.";
+  const text = [intro, ...settlingSteps(creates, project.dialect)].join("\n\n");
+  showMessage(context, { ...prose(text), text: `\n${text}\n` });
 }
 
 function question() {

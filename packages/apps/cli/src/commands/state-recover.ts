@@ -3,6 +3,7 @@ import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform
 import {
   adoptPending,
   describeObjects,
+  discardAddresses,
   discardPending,
   findPending,
   type PendingRecovery,
@@ -42,7 +43,7 @@ export const stateRecover: Command = withJsonOption({
       { flag: "-adopt", text: "Add the listed objects to the state: those at the given addresses, or else all." },
       {
         flag: "-discard",
-        text: "Forget what interrupted runs have left, without touching any object. With IDs, delete those copies instead, or with the word copies all of them.",
+        text: "Forget what interrupted runs have left, without touching any object. With addresses, forget only the records of those. With IDs, delete those copies instead, or with the word copies all of them.",
       },
       {
         flag: "-restore=ID",
@@ -65,21 +66,24 @@ export const stateRecover: Command = withJsonOption({
     if (id === undefined && dryRun) return wrongArguments(context, usage, "-dry-run needs -restore.");
     if (id === undefined && isApproved) return wrongArguments(context, usage, "-auto-approve needs -restore.");
     const areCopies = discard && parsed.args.every((text) => !text.includes("."));
-    if (!adopt && !areCopies && parsed.args.length > 0)
-      return wrongArguments(context, usage, "Only -adopt takes addresses.");
+    if (!adopt && !discard && parsed.args.length > 0)
+      return wrongArguments(context, usage, "Only -adopt and -discard take addresses.");
+    if (discard && !areCopies && !parsed.args.every((text) => text.includes(".")))
+      return wrongArguments(context, usage, "Give -discard either addresses or the IDs of copies.");
     if (id !== undefined) {
       const use = (session: StateSession, project: Project) =>
         restore(context, session, project, { id, dryRun, isApproved });
       return withStateToChange(context, parsed.flags, "state-restore", use, { mayBeAbsent: true });
     }
     const diags = new DiagnosticList();
-    const addresses = (adopt ? parsed.args : []).flatMap((text) => parseAbsResourceInstance(text, diags) ?? []);
+    const addresses = (areCopies ? [] : parsed.args).flatMap((text) => parseAbsResourceInstance(text, diags) ?? []);
     if (report(context, diags.items)) return 1;
     const names = addresses.length === 0 ? undefined : addresses.map((address) => formatAbsResourceInstance(address));
     const use = async (session: StateSession) => {
       if (adopt) return adoptObjects(context, session, names);
       if (!discard) return showAll(context, session);
       if (parsed.args.length === 0) return discardAll(context, session);
+      if (names !== undefined) return discardSome(context, session, names);
       return deleteCopies(context, session, parsed.args.includes("copies") ? undefined : parsed.args);
     };
     const { "ignore-remote-version": _, ...reading } = parsed.flags;
@@ -117,7 +121,7 @@ function show(
     ...listed("These objects may have been created. Look for them, then import or delete them:", unknownOf(value)),
   ];
   const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets this list.`;
+  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets this list, and -discard ADDRESS one object.`;
   const isComplete = !isDenied(diagnostics);
   const none = isComplete ? nothing : "The state itself and this machine record no interrupted run.";
   const text = paragraphs.length === 0 ? none : [...paragraphs, advice].join("\n\n");
@@ -132,6 +136,13 @@ async function adoptObjects(context: CommandContext, session: StateSession, name
   if (report(context, diagnostics) || value === undefined) return 1;
   for (const address of value) showMessage(context, sentence(`Adopted ${address}`));
   return show(context, session, await findPending(session));
+}
+
+async function discardSome(context: CommandContext, session: StateSession, names: readonly string[]): Promise<number> {
+  const { value, diagnostics } = await discardAddresses(session, names);
+  if (report(context, diagnostics) || value === undefined) return 1;
+  for (const address of value) showMessage(context, sentence(`Discarded the record of ${address}`));
+  return 0;
 }
 
 async function discardAll(context: CommandContext, session: StateSession): Promise<number> {

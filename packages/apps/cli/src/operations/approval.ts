@@ -1,3 +1,4 @@
+import { abridge, escapeLine } from "@landform/diagnostics";
 import { ownNameOf } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import type { PlanReviewer, Project } from "@landform/project";
@@ -11,12 +12,28 @@ const noAnswer =
 
 export const laterRounds = "The deferred changes will be planned afterwards, and you will be asked again.";
 
+/** The lines of a prompt about objects that an interrupted apply may have created. Empty if there are none. */
+export function repeatedCreatesRisk(addresses: readonly string[]): string {
+  if (addresses.length === 0) return "";
+  const lines = abridge(addresses, 20).map((address) => `  - ${escapeLine(address)}`);
+  return [
+    "These objects may already exist, because an interrupted apply was creating them:",
+    ...lines,
+    "If you approve, any that does exist is created a second time.",
+  ].join("\n");
+}
+
 /** The reviewer that asks the user, and approves only for the answer `yes`. */
 export function approvalPrompt(context: CommandContext, signal: AbortSignal): PlanReviewer {
   return async ({ project, plan }) => {
     const { query, description } = approvalQuestion(context, project, plan);
     const owner = await stateOwner(context, project);
-    const lines = [owner, plan.origin.isRound && laterRounds, description].filter(Boolean);
+    const lines = [
+      owner,
+      repeatedCreatesRisk(plan.origin.repeatedCreates ?? []),
+      plan.origin.isRound && laterRounds,
+      description,
+    ].filter(Boolean);
     const answer = await ask({ query, description: lines.join("\n") }, context, signal);
     if (answer === undefined) {
       const reason = signal.aborted ? "interrupted" : "EOF";

@@ -78,6 +78,7 @@ export function runHooks(
       if (isShown && job.view.format === "summary") summarized = findings;
     },
     reviewers: [askUser],
+    allowUnknownCreates: prompt !== undefined,
   };
   return { hooks, flush };
 }

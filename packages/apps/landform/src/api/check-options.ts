@@ -163,6 +163,7 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
     ["review"],
     { expected: "a function or an array of functions", accepts: (value) => [value].flat().every(isFunction) },
   ],
+  [["allowUnknownCreates"], boolean],
   [["signal", "drain"], { expected: "an AbortSignal", accepts: hasMethod("addEventListener") }],
   [["backend"], { expected: "a Backend, such as the result of memoryBackend()", accepts: hasMethod("open") }],
   [["lockTimeoutMs"], { expected: "a number, 0 or more", accepts: (value) => typeof value === "number" && value >= 0 }],

@@ -123,6 +123,8 @@ export interface PlanSettings extends EvaluateOptions, PolicyOptions, PlanningOp
 export interface ApplySettings extends EvaluateOptions, PolicyOptions, ApplyingOptions {
   /** When aborted, an apply starts no further change. Running ones are not interrupted. */
   readonly drain?: AbortSignal | undefined;
+  /** Create objects although an interrupted apply may have created them. Set it only after a person has been told. */
+  readonly allowUnknownCreates?: boolean | undefined;
   /** Reviewers of this plan, which run after those given to `open`. */
   readonly review?: Reviewer | readonly Reviewer[] | undefined;
 }
@@ -135,4 +137,4 @@ export function keysOf(step: OptionDeclaration["step"]): readonly string[] {
 export const callKeys = ["signal", "onEvent"] as const;
 export const evaluateKeys = [...callKeys, "variables", "variableFiles", ...keysOf("both")];
 export const planKeys = keysOf("plan");
-export const applyKeys = [...evaluateKeys, "policies", "review", "drain", ...keysOf("apply")];
+export const applyKeys = [...evaluateKeys, "policies", "review", "drain", "allowUnknownCreates", ...keysOf("apply")];

@@ -198,6 +198,7 @@ async function run(
     showTimings: (timings) => call.recordTimings(timings),
     watch: (_, work) => work(progressListener(call, start.project)),
     reviewers: ownReviewers(runner, call, options).map(guard),
+    allowUnknownCreates: options.allowUnknownCreates,
   };
   const others = otherWorkspaces.get(options);
   const ended = others

@@ -17,6 +17,7 @@ import {
 } from "@landform/json-output";
 import {
   adoptPending,
+  discardAddresses,
   discardCopies,
   discardPending,
   findLocking,
@@ -161,6 +162,14 @@ export class ProjectState {
   /** Forget all that is pending, and return it. The objects themselves are left as they are. */
   discard(options: CallOptions = {}): Promise<PendingRecovery> {
     return this.#locked("state-resolve", options, async (session, _, call) => call.take(await discardPending(session)));
+  }
+
+  /** Forget what is recorded about these addresses, and return them. The objects themselves are left as they are. */
+  discardAt(addresses: string | readonly string[], options: CallOptions = {}): Promise<readonly string[]> {
+    return this.#locked("state-resolve", options, async (session, _, call) => {
+      const name = (text: string) => formatAbsResourceInstance(parsed(call, parseAbsResourceInstance, text));
+      return call.take(await discardAddresses(session, [addresses].flat().map(name)));
+    });
   }
 
   /** The states from before the last edits, newest first. */

@@ -108,8 +108,8 @@ async function execute(
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
   const redacted = await channel.request({ kind: "readArtifact", name: "redacted-json" });
   const { summary, warnings } = await withProgress(channel, redacted.toString(), (onEvent) =>
-    // The saved plan lacks the ephemeral variables.
-    job.project.apply(approved, { onEvent, variableFiles, ...applyOptions(job) }),
+    // The saved plan lacks the ephemeral variables. One with unknown creates was held until a person approved it.
+    job.project.apply(approved, { onEvent, variableFiles, allowUnknownCreates: true, ...applyOptions(job) }),
   );
   return { kind: "applied", summary, losses: lossesAmong(warnings) };
 }

@@ -16,7 +16,8 @@ export async function checkPersonConfirms(
   command: Confirmer,
 ): Promise<void> {
   if (command === "cloud" && run.kind !== "saved") return;
-  if (run.status !== "planned") return;
+  const isHeldSavedPlan = run.status === "planned_and_saved" && run.holdReason !== null;
+  if (run.status !== "planned" && !isHeldSavedPlan) return;
   const reason = run.holdReason ?? objectionToDestruction(run, workspace);
   if (reason === undefined) return;
   const url = (await publishedUrl(transaction)) + runPath(workspace, run.id);

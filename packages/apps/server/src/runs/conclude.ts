@@ -144,7 +144,7 @@ async function concludePlan(change: RunChange, outcome: Planned, { stateId }: Jo
     await change.end("planned_and_finished");
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }
-  if (kind === "saved") return change.moveTo("planned_and_saved");
+  if (kind === "saved") return change.moveTo("planned_and_saved", {}, { holdReason: holdReason || null });
   if (holdReason !== "") return hold(change, holdReason);
   return approveOrWait(change, member);
 }

@@ -21,5 +21,6 @@ export function rootHooks(name: string, run: RootsRun, report: RunHooks["report"
     watch: (_, work) => work((event) => run.onEvent?.(name, event)),
     showTimings: (timings) => run.onTimings?.(name, timings),
     reviewers: [],
+    allowUnknownCreates: run.allowUnknownCreates,
   };
 }

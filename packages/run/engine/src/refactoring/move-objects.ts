@@ -66,6 +66,12 @@ export function moveObjects(
   return mover.moves(statements);
 }
 
+/** Where the `moved` blocks would take an object at `address`. */
+export function addressAfterMoves(config: ModuleNode, address: AbsResourceInstance): AbsResourceInstance {
+  const statements = orderMoves(explicitMoves(config)) ?? [];
+  return statements.reduce((present, statement) => destinationOf(statement, present) ?? present, address);
+}
+
 type Step = Pick<Move, "isImplied" | "range">;
 
 /** A state whose instances are being moved. */

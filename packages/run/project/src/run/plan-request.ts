@@ -72,6 +72,8 @@ export interface RunHooks {
   ) => Promise<T>;
   /** Asked in order before an apply, and only if the policies have passed. Without any, the plan is approved. */
   readonly reviewers: readonly PlanReviewer[];
+  /** The approval is that of a person who is told what an interrupted run may have created. Otherwise such a create is refused. */
+  readonly allowUnknownCreates?: boolean | undefined;
   /** Called with the locked state. `false` ends the run as declined, before anything is planned. */
   readonly acceptsState?: (state: State) => boolean;
   /** Called with the plan and the policies' findings, also if the plan has failed or was denied. */

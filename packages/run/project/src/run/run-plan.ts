@@ -9,6 +9,7 @@ import { refreshDropped } from "../state/keep-before-refresh.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyStep, refreshStep, saveMarks, withResolvedVariables } from "./apply-step.js";
 import { guardRecoveryTaints } from "./guard-recovery-taints.js";
+import { guardUnknownCreates } from "./guard-unknown-creates.js";
 import { withLockedState } from "./lock-step.js";
 import { maskedHooks } from "./mask-run.js";
 import type { PausedRun, PlanRequest, RunHooks, RunResult, StoppedRun } from "./plan-request.js";
@@ -92,7 +93,13 @@ async function reviewAndApply(
 ): Promise<RunResult> {
   const { goal, project, signal } = request;
   // Nobody is asked to approve a plan that the apply would refuse.
-  const refusals = goal === "refresh" ? [] : guardRecoveryTaints(plan, session.manager, project.dialect);
+  const refusals =
+    goal === "refresh"
+      ? []
+      : [
+          ...guardRecoveryTaints(plan, session.manager, project.dialect),
+          ...(hooks.allowUnknownCreates === true ? [] : await guardUnknownCreates(plan, session, project)),
+        ];
   if (signal.aborted || refusals.length > 0) {
     hooks.report(signal.aborted ? [operationCanceled] : refusals, "review");
     return { kind: "failed", plan };

@@ -52,6 +52,14 @@ export class Announcements {
     return { operations: [...announced.values()], onStored };
   }
 
+  /** Whether the stored snapshot names a create that has not started. After a kill, a person must settle each of those. */
+  get hasPendingCreates(): boolean {
+    return this.#stored
+      .difference(this.#started)
+      .values()
+      .some((key) => /^(create|replace) /.test(key));
+  }
+
   /** After a failed write, the next operation waits for one that succeeds. */
   revoke(): void {
     this.#stored.clear();

@@ -5,6 +5,7 @@ import {
   type JournalRecord,
   journaledName,
   journalPosition,
+  listRecords,
   mayHaveCreated,
   type OpenOperation,
   type Replay,
@@ -64,7 +65,8 @@ export function assessJournals(
     .filter((run) => run !== proven?.remains)
     .map((remains) => {
       const isSpent = !hasNews(remains, progressAsRecovered(remains, manager));
-      return { remains, ...reconcileJournal(isSpent ? [] : knownRecords(remains, manager), state) };
+      const records = isSpent ? [] : knownRecords(remains, manager);
+      return { remains, ...reconcileJournal(withoutDiscarded(records, remains, state), state) };
     });
   const pending = rest.filter(({ objects, open }) => objects.length + open.length > 0);
   const reminded = reminder?.local?.records.filter((record) => record.kind === "begin") ?? [];
@@ -76,6 +78,19 @@ export function assessJournals(
     unresolved: distinct([...unknownCreatesIn(state), ...reminded]).filter((each) => mayHaveCreated(each, state)),
     isIncomplete: proven?.isIncomplete === true || rest.some(({ remains }) => isDamaged(remains, manager)),
   };
+}
+
+/** Names a run in the state's records. A journal that stays on its machine has no ID. */
+export function runName({ id, local }: RunRemains): string {
+  return id ?? `process ${local?.start.pid}`;
+}
+
+function withoutDiscarded(records: readonly JournalRecord[], run: RunRemains, state: State): readonly JournalRecord[] {
+  const discarded = listRecords(state)
+    .filter(({ record }) => record.kind === "discardedCreate" && record.run === runName(run))
+    .map(({ address }) => address);
+  if (discarded.length === 0) return records;
+  return records.filter((record) => !("address" in record) || !discarded.includes(journaledName(record)));
 }
 
 /** The last operation on each object. */

@@ -15,7 +15,7 @@ export function interrupted(wasChanged: boolean, open: readonly OpenOperation[],
   const others = open.filter((operation) => !mayHaveCreated(operation, state));
   if (created.length > 0) {
     parts.push(
-      `These objects may have been created, but are not in the state:\n${listOperations(created)}\n\nLook for them before you apply: import those that are there, or delete them by hand. Otherwise they are created again.`,
+      `These objects may have been created, but are not in the state:\n${listOperations(created)}\n\nLook for them before you apply: import those that are there, or delete them by hand. Otherwise they could be created twice. "landform state recover -discard ADDRESS" takes one off this list.`,
     );
   }
   if (created.some(({ action }) => action === "replace")) {

@@ -57,7 +57,7 @@ export async function discardInKept({ snapshot }: KeptState): Promise<KeptState>
   const opened = await open(bare);
   if (opened === undefined) return bare;
   const { manager } = opened.places;
-  const state = replaceRecords(manager.state, isDiscardable);
+  const state = replaceRecords(manager.state, (record) => isDiscardable(record) || record.kind === "discardedCreate");
   if (manager.journal === undefined && state === manager.state) return bare;
   manager.setJournal(undefined);
   manager.setState(state);

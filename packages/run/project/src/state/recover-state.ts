@@ -9,7 +9,7 @@ import {
   unknownCreatesIn,
   withUnknownCreates,
 } from "@landform/state";
-import { type Assessment, assessJournals, distinct, type ProvenRun } from "./assess-journals.js";
+import { type Assessment, assessJournals, distinct, type ProvenRun, runName } from "./assess-journals.js";
 import { setAside } from "./find-journal.js";
 import { findRemains, type JournalPlaces, type RunRemains } from "./find-remains.js";
 import { incompleteJournal, interrupted, notStored } from "./interrupted-run.js";
@@ -17,6 +17,7 @@ import { type BatchList, deleteBatches } from "./journal-batches.js";
 import { removeJournal, rewriteJournal } from "./journal-file.js";
 import { wasNeverStored } from "./missing-state.js";
 import { notAdopted, notMigrated } from "./pending-objects.js";
+import { createsToRecord } from "./unknown-creates.js";
 
 export interface Recovery extends JournalPlaces {
   /** The server ends the lock of a suspended run, so nobody has confirmed that the interrupted run is dead. */
@@ -33,6 +34,11 @@ export interface RecoveredState {
   readonly mark: string;
   /** False if only this process has that state. */
   readonly isStored: boolean;
+}
+
+export interface RecoveryResult extends WithDiagnostics<RecoveredState | undefined> {
+  /** What the journals said. Absent after an error. */
+  readonly found?: Assessment;
 }
 
 /** Whether the backend holds the journal of an apply that is running or was interrupted. */
@@ -58,14 +64,13 @@ export async function inspectJournals(recovery: Recovery): Promise<WithDiagnosti
  * Add the changes of the run that left the stored snapshot, save the state, and list what other journals know. Journals
  * are deleted only once the state is saved, so a recovery that is itself interrupted can be repeated.
  */
-export async function recoverState(recovery: Recovery): Promise<WithDiagnostics<RecoveredState | undefined>> {
+export async function recoverState(recovery: Recovery): Promise<RecoveryResult> {
   const { value: found, diagnostics } = await inspectJournals(recovery);
   if (found === undefined) return { value: undefined, diagnostics };
   const { manager } = recovery;
   const { proven, pending, settled, reminder } = found;
   const warnings = [...diagnostics, ...describe(found, recovery)];
-  const open = proven?.open.filter((each) => mayHaveCreated(each, proven.state)) ?? [];
-  const unresolved = distinct([...found.unresolved, ...open]);
+  const unresolved = createsToRecord(found);
   const isWritten = proven !== undefined && changesSnapshot(proven, manager);
   const problems = isWritten ? await store(proven, unresolved, recovery) : [];
   if (hasErrors(problems)) return { value: undefined, diagnostics: [...diagnostics, ...problems] };
@@ -78,23 +83,21 @@ export async function recoverState(recovery: Recovery): Promise<WithDiagnostics<
   return {
     value: isWritten ? { mark: markOf(proven), isStored: true } : storedRecovery(manager),
     diagnostics: warnings,
+    found,
   };
 }
 
 /** Like `recoverState`, but only the manager gets the changes. `refusal` is why they could not be stored, if that was tried. */
-export async function recoverInMemory(
-  recovery: Recovery,
-  refusal?: Diagnostic,
-): Promise<WithDiagnostics<RecoveredState | undefined>> {
+export async function recoverInMemory(recovery: Recovery, refusal?: Diagnostic): Promise<RecoveryResult> {
   const { value: found, diagnostics } = await inspectJournals(recovery);
   if (found === undefined) return { value: undefined, diagnostics };
   const { manager } = recovery;
   const { proven } = found;
   const warnings = [...diagnostics, ...describe(found, recovery)];
   if (proven === undefined || !changesSnapshot(proven, manager))
-    return { value: storedRecovery(manager), diagnostics: warnings };
+    return { value: storedRecovery(manager), diagnostics: warnings, found };
   takeState(proven, recovery);
-  return { value: { mark: markOf(proven), isStored: false }, diagnostics: [...warnings, notStored(refusal)] };
+  return { value: { mark: markOf(proven), isStored: false }, diagnostics: [...warnings, notStored(refusal)], found };
 }
 
 /** For runs that only read: the objects that an earlier run may have created, according to the snapshot and a reminder file. */
@@ -162,7 +165,7 @@ function store(
 }
 
 function markOf({ remains, position }: ProvenRun): string {
-  return `${remains.id ?? `process ${remains.local?.start.pid}`} ${position}`;
+  return `${runName(remains)} ${position}`;
 }
 
 function storedRecovery({ journal, serial }: StateManager): RecoveredState | undefined {
@@ -172,7 +175,8 @@ function storedRecovery({ journal, serial }: StateManager): RecoveredState | und
     : undefined;
 }
 
-async function keepReminder(
+/** Leave only the list `open` in a journal file, or delete the file if that is empty. */
+export async function keepReminder(
   file: string,
   open: readonly OpenOperation[],
   { manager: { lineage, serial }, target, encryption }: Recovery,

@@ -2,7 +2,6 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type UnknownOutcome, type WithDiagnostics } from "@landform/diagnostics";
 import {
   instancesEqual,
-  isDiscardable,
   journaledName,
   mayHaveCreated,
   replaceRecords,
@@ -10,11 +9,13 @@ import {
   WorkingState,
 } from "@landform/state";
 import { type Assessment, distinct } from "./assess-journals.js";
+import { deleteSpentJournals } from "./discard-addresses.js";
 import { hasKnownBatches } from "./find-remains.js";
 import { isDeniedJournal, unknownOutcome } from "./interrupted-run.js";
 import { type PendingObject, pendingObject } from "./pending-objects.js";
 import { deleteRemains, inspectJournals, recoverState } from "./recover-state.js";
 import type { StateSession } from "./state-session.js";
+import { type UnknownCreate, unknownCreatesOf } from "./unknown-creates.js";
 
 /** What interrupted runs have left to do. */
 export interface PendingRecovery {
@@ -30,6 +31,12 @@ export interface PendingRecovery {
 export async function findPending(session: StateSession): Promise<WithDiagnostics<PendingRecovery | undefined>> {
   const { value, diagnostics } = await inspectJournals({ ...(await session.journalPlaces()), reportsDenial: true });
   return { value: value && summarizePending(value, session.manager.state), diagnostics };
+}
+
+/** What interrupted runs may have created, as far as the journals can be read. Changes nothing. */
+export async function findUnknownCreates(session: StateSession): Promise<readonly UnknownCreate[]> {
+  const { value } = await inspectJournals(await session.journalPlaces());
+  return value === undefined ? [] : unknownCreatesOf(value, session.manager.state);
 }
 
 /**
@@ -62,8 +69,7 @@ export async function adoptPending(
   if (places.locksEndWithConnection === true) manager.setRecoveryTaints([...manager.recoveryTaints, ...adopted.keys()]);
   const saved = await manager.persist();
   if (hasErrors(saved)) return { value: undefined, diagnostics: saved };
-  // This deletes the journals that have nothing left to say.
-  const tidied = errorsOf(await recoverState(await session.journalPlaces()));
+  const tidied = await deleteSpentJournals(session);
   return { value: [...recoverable, ...adopted.keys()], diagnostics: [...saved, ...tidied] };
 }
 
@@ -81,7 +87,7 @@ export async function discardPending(session: StateSession): Promise<WithDiagnos
   const runs = [proven?.remains, ...pending.map(({ remains }) => remains), ...settled, reminder];
   for (const remains of runs.filter((run) => run !== undefined))
     if (!(await deleteRemains(remains, places))) return { value: undefined, diagnostics: [...diagnostics, notDeleted] };
-  const state = replaceRecords(manager.state, isDiscardable);
+  const state = replaceRecords(manager.state, ({ kind }) => kind === "unknownCreate" || kind === "discardedCreate");
   const isCarried = manager.journal?.run !== undefined || state !== manager.state;
   if (isCarried) {
     manager.setJournal(undefined);

@@ -87,6 +87,16 @@ describe("a snapshot that carries the journal announces", () => {
     expect(left()).toEqual({ running: "create a" });
   });
 
+  it("no create once the apply only waits for slow calls, without a change that calls for a snapshot", async () => {
+    const { play, left, serial } = await startApply({ ...inSnapshots, planned });
+    await play("create a");
+    await pass(5000);
+    expect(left()).toEqual({ running: "create a" });
+    await pass(30_000);
+    expect(serial()).toBe(5);
+    expect(await play("create b")).toEqual({ running: "create a, create b", next: creates("cdef") });
+  });
+
   it("nothing that may start after a write has failed", async () => {
     const { play, snapshot, faults, journal } = await startApply({ ...inSnapshots, planned, isLocked: false });
     await play("create a");

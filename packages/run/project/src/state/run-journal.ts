@@ -49,8 +49,8 @@ export interface RunJournalOptions {
 
 /** With rarer snapshots, operations must not wait for one. */
 const frequentIntervalMs = 10_000;
-/** When no operation has started for this long, snapshots announce none. */
-const idleAfterMs = 10_000;
+/** When no operation has started for this long, snapshots announce none, and one withdraws the creates announced so far. */
+const idleAfterMs = 4000;
 /** Somebody may force the lock open while the process is suspended. Only a new snapshot shows that on every backend. */
 const snapshotLifeMs = 60_000;
 
@@ -77,9 +77,11 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     confirmLock: () => void this.#confirmLock(),
   });
   #position: number;
-  #lastBeginAt: number | undefined;
+  #hasBegun = false;
   #plan: { readonly list: () => readonly ProviderOperation[]; readonly parallelism: number } | undefined;
   #announcements: Announcements | undefined;
+  #idleTimer: NodeJS.Timeout | undefined;
+  #isIdle = false;
   /** When the last snapshot was stored, by the wall clock, which also runs while the machine sleeps. */
   #storedAt = Date.now();
   /** The write of a first, empty snapshot, which changes wait for. */
@@ -122,7 +124,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   }
 
   get reliesOnSnapshots(): boolean {
-    return this.#carrier === "snapshots" && this.#lastBeginAt !== undefined;
+    return this.#carrier === "snapshots" && this.#hasBegun;
   }
 
   /** The errors that halted the apply. */
@@ -148,7 +150,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     if (this.#isEnded) return this.#stop([]);
     const record: OpenOperation = { kind: "begin", ...operation };
     this.#running.set(journaledName(record), record);
-    this.#lastBeginAt = performance.now();
+    this.#hasBegun = true;
+    this.#isIdle = false;
+    this.#idleTimer ??= setTimeout(() => this.withdrawAnnouncements(), idleAfterMs).unref();
+    this.#idleTimer.refresh();
     this.#record(record);
     if (this.#carrier !== "none" || this.#checkLock !== undefined || this.#needsEmptySnapshot())
       return this.#secure(record);
@@ -180,11 +185,17 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     if (this.reliesOnSnapshots) this.#options.snapshots.checkpoint();
   }
 
+  withdrawAnnouncements(): void {
+    this.#isIdle = true;
+    if (this.#isEnded || !this.reliesOnSnapshots || this.#isRare()) return;
+    if (this.#announcements?.hasPendingCreates === true) this.#options.snapshots.checkpoint();
+  }
+
   prepareSnapshot(isFinal: boolean): PreparedSnapshot {
     if (isFinal) this.#end();
     const position = this.#position;
     const isComplete = isFinal && this.#running.size === 0;
-    const ready = this.#carrier === "batches" && this.#lastBeginAt !== undefined ? this.#endBatch() : undefined;
+    const ready = this.#carrier === "batches" && this.#hasBegun ? this.#endBatch() : undefined;
     const batches = this.#batches?.count ?? 0;
     const announcement = this.reliesOnSnapshots && !isFinal ? this.#announce() : undefined;
     const carried = this.#carried(isFinal, batches, announcement?.operations ?? []);
@@ -210,7 +221,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   async close(): Promise<void> {
     this.#end();
     this.#file?.close();
-    if (this.#carrier === "batches" && this.#lastBeginAt !== undefined) await this.#batches?.endBatch();
+    if (this.#carrier === "batches" && this.#hasBegun) await this.#batches?.endBatch();
     this.#carrier = "none";
     await this.#cleanup;
   }
@@ -304,8 +315,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   }
 
   #announce() {
-    const isIdle = performance.now() - (this.#lastBeginAt ?? 0) > idleAfterMs;
-    return this.#announcementsOfPlan().announce(this.#isRare() ? "all" : isIdle ? "none" : "some");
+    return this.#announcementsOfPlan().announce(this.#isRare() ? "all" : this.#isIdle ? "none" : "some");
   }
 
   #isRare(): boolean {
@@ -318,7 +328,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   }
 
   #carried(isFinal: boolean, batches: number, next: readonly OpenOperation[]): CarriedJournal | undefined {
-    if (isFinal && this.#lastBeginAt === undefined) return this.#earlier;
+    if (isFinal && !this.#hasBegun) return this.#earlier;
     const isComplete = isFinal && this.#running.size === 0;
     // Batches that end early may outlive the run. Its last snapshot must then show that they are outdated.
     const leavesBatches = this.#carrier === "snapshots" && this.#batches?.hasStored === true;
@@ -364,6 +374,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
 
   #end(): void {
     this.#isEnded = true;
+    clearTimeout(this.#idleTimer);
     this.#early.close();
   }
 

@@ -8,6 +8,8 @@ import { repeatKey } from "./repeat-key.js";
 export interface SnapshotJournal {
   /** True if results reach other machines only through snapshots. */
   readonly reliesOnSnapshots: boolean;
+  /** No further operation is about to start, so the next snapshot announces none. */
+  withdrawAnnouncements(): void;
   /** Called at the moment when the state is copied for a snapshot. */
   prepareSnapshot(isFinal: boolean): PreparedSnapshot;
 }
@@ -67,7 +69,7 @@ export class SnapshotWriter {
     this.#manager = manager;
     this.#store = store;
     this.#options = options;
-    options.signal?.addEventListener("abort", () => this.#writeNow(), { once: true });
+    options.signal?.addEventListener("abort", () => this.#onInterrupt(), { once: true });
   }
 
   /** The time between snapshots that carry the journal, if the state is small. */
@@ -173,6 +175,12 @@ export class SnapshotWriter {
     const serial = Math.max(this.#attemptedSerial, file.serial, storedSerial + 1);
     // Each retry during an outage takes a serial. The file must not outrank a later run that recovers and then applies.
     return { ...file, serial: this.#store.writesUnchanged ? serial : Math.min(serial, storedSerial + 2) };
+  }
+
+  /** A pipeline that is cancelled kills the process soon after the interrupt. */
+  #onInterrupt(): void {
+    this.#journal?.withdrawAnnouncements();
+    this.#writeNow();
   }
 
   #dueAt(): number {

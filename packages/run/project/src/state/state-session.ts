@@ -2,6 +2,7 @@ import { type Diagnostic, hasErrors, traced, type WithDiagnostics } from "@landf
 import type { Encryption, JournalCipher } from "@landform/encryption";
 import {
   type ApplyJournal,
+  type OpenOperation,
   overrideStore,
   type State,
   type StateFile,
@@ -9,9 +10,11 @@ import {
   type StateStore,
   type StateUse,
   type StoreResult,
+  unknownCreatesIn,
 } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
 import type { Project } from "../project.js";
+import type { Assessment } from "./assess-journals.js";
 import { keepErroredState, type SavedState } from "./errored-state.js";
 import { hasTravellingJournal, journalFiles, journalStatus } from "./find-journal.js";
 import { HeldLock, lockLost } from "./held-lock.js";
@@ -26,6 +29,7 @@ import {
   hasRemoteJournal,
   type RecoveredState,
   type Recovery,
+  type RecoveryResult,
   readReminders,
   recoverInMemory,
   recoverState,
@@ -37,6 +41,7 @@ import { SessionCopies, withoutImpliedBackup } from "./session-copies.js";
 import { SessionMarks } from "./session-marks.js";
 import { SnapshotWriter } from "./snapshot-writer.js";
 import { readOnlyOptions, type StateOptions } from "./state-options.js";
+import { createsToRecord, type UnknownCreate, unknownCreate, unknownCreatesOf } from "./unknown-creates.js";
 import { findWriter, type Writer, withNotes } from "./writer.js";
 
 interface SessionParts extends OpenedStore {
@@ -70,6 +75,8 @@ export class StateSession {
   /** The side objects can be listed, so a later run would find a journal in them. */
   #hasSideObjects = false;
   #recovery: RecoveredState | undefined;
+  /** What the journals said, if this session has recovered them. */
+  #found: Assessment | undefined;
   /** The journal of another run that this session has not recovered. */
   #unreadJournal: "none" | "active" | "abandoned" = "none";
   #journalWarnings: readonly Diagnostic[] = [];
@@ -150,6 +157,16 @@ export class StateSession {
     return this.#recovery;
   }
 
+  /** What interrupted runs may have created, according to the state and the journals when the session was opened. */
+  get unknownCreates(): readonly UnknownCreate[] {
+    return this.#found ? unknownCreatesOf(this.#found, this.manager.state) : this.recordedCreates.map(unknownCreate);
+  }
+
+  /** Those of them that belong in the state's records. */
+  get recordedCreates(): readonly OpenOperation[] {
+    return this.#found ? createsToRecord(this.#found) : unknownCreatesIn(this.manager.state);
+  }
+
   /** The versions that the backend keeps, or the files of a local state. Undefined if there is neither. */
   get history(): History | undefined {
     const { project, store, stateFile } = this.#parts;
@@ -208,6 +225,8 @@ export class StateSession {
   /** Begin an apply of a plan with `priorState`, and return the journal for its changes. Call `prepareToSave` first. */
   startApply(priorState: State): ApplyJournal | undefined {
     this.#saving = undefined;
+    // From here on, the records of the apply's state say which creates are unknown.
+    this.#found = undefined;
     this.#journal = new RunJournal({
       manager: this.manager,
       snapshots: this.#snapshots,
@@ -324,7 +343,8 @@ export class StateSession {
     // The run that has the journal file open may be frozen, and have lost its lock to this one.
     const isAlone = status !== "active" || (this.#lock !== undefined && !this.#store.writesUnchanged);
     if (isAlone && (mayWrite || (options.onlyPlans === true && batches.kind !== "failed"))) {
-      const { value, diagnostics } = await this.#recover(places);
+      const { value, diagnostics, found } = await this.#recover(places);
+      this.#found = found;
       this.#recovery = value;
       return [...problems, ...diagnostics];
     }
@@ -350,7 +370,7 @@ export class StateSession {
     return { problems, listed: await listSideObjects(knowsOfJournal ? sideObjects : undefined) };
   }
 
-  async #recover(places: Recovery): Promise<WithDiagnostics<RecoveredState | undefined>> {
+  async #recover(places: Recovery): Promise<RecoveryResult> {
     if (this.#parts.options.onlyPlans !== true) return recoverState(places);
     // Without a lock, the journal may be that of a running apply.
     if (this.#lock === undefined) return recoverInMemory(places);

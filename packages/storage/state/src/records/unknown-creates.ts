@@ -26,3 +26,8 @@ export function withUnknownCreates(state: State, creates: readonly OpenOperation
     })),
   );
 }
+
+/** `state` without the records of creates whose address has got an object, for example by a move. */
+export function withoutSettledCreates(state: State): State {
+  return withUnknownCreates(state, unknownCreatesIn(state));
+}

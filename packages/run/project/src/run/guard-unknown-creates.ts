@@ -1,0 +1,24 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { landformSwitch } from "../landform-switch.js";
+import { repeatedCreates } from "../plan/repeated-creates.js";
+import type { Project } from "../project.js";
+import type { StateSession } from "../state/state-session.js";
+import { settlingSteps } from "../state/unknown-creates.js";
+
+/** An error if the plan creates an object that an interrupted run may have created. With `exact`, the warning of the recovery suffices. */
+export async function guardUnknownCreates(
+  plan: Plan,
+  session: StateSession,
+  project: Project,
+): Promise<readonly Diagnostic[]> {
+  const repeated = repeatedCreates(plan, session.unknownCreates, project.root);
+  if (repeated.length === 0 || plan.exact === true || (await landformSwitch(project, "exact")) === true) return [];
+  const list = repeated.map(({ address }) => `  - ${address}`).join("\n");
+  const parts = [
+    `An interrupted apply may have created these objects, and this plan would create them a second time:\n${list}`,
+    "Nothing was changed. Look for each object, settle it with one of these commands, and then plan and apply again.",
+    ...settlingSteps(repeated, project.dialect),
+  ];
+  return [{ severity: "error", summary: "Objects may already exist", detail: parts.join("\n\n") }];
+}
