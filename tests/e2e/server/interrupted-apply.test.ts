@@ -100,6 +100,21 @@ describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () =
     await server.apply(workspace, `${main.replace("= 2", "= 1")}\nresource "terraform_data" "queue" {}`);
   });
 
+  it("is created again only with a person's approval, also from a saved plan", async () => {
+    const { workspace, page } = await interrupted("terraform");
+    const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
+    const files = { "main.tf": main.replace("10m", "0s"), "cloud.tf": cloud };
+    const box = sandbox(files);
+    for (const argv of [["init"], ["plan", "-out=saved"]]) await box.run(argv, { env: server.env });
+    const refused = await box.run(["apply", "-no-color", "saved"], { env: server.env });
+    expect([refused.code, refused.stderr]).toEqual([1, expect.stringContaining("An apply was interrupted")]);
+    const run = await server.startRun(workspace, files, { "auto-apply": true });
+    expect(await server.settled(run)).toMatchObject({ status: "planned" });
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(await page()).not.toContain("It may have created");
+  });
+
   it("is recovered by those who have the key of an encrypted state", async () => {
     const { workspace, page, client, speculate } = await interrupted("tofu", encryption);
     await expect(server.api("POST", `/workspaces/${workspace.id}/actions/safe-delete`)).rejects.toThrow(
