@@ -71,14 +71,13 @@ it("install.md, remote-state.md and recovery.md lead from nothing to a remote st
   expect(await shell(codeBlocks("docs/guides/remote-state.md", "sh").join(""))).toContain("No changes.");
   expect(server.states.get("/network")).toContain("random_pet");
 
-  box.write({
-    "slow.tf": `resource "terraform_data" "slow" {
-      provisioner "local-exec" { command = "test -f started || { touch started; sleep 60; }" }
-    }`,
-  });
-  await shell(`landform apply -auto-approve > log 2>&1 &
-    until test -f started; do kill -0 $!; sleep 0.1; done
+  const bootsIn = (time: string) => ({ "server.tf": `resource "time_sleep" "server" { create_duration = "${time}" }` });
+  box.write(bootsIn("5m"));
+  await shell(`landform init
+    landform apply -auto-approve > log 2>&1 &
+    until grep -qs 'server: Creating' log; do kill -0 $!; sleep 0.1; done
     kill -KILL $!`);
+  box.write(bootsIn("0s"));
   expect(server.locks.size).toBe(1);
   rmSync(path.join(box.directory, ".terraform"), { recursive: true });
 
