@@ -51,6 +51,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
         "additions/retry",
         "additions/shared-objects",
         "additions/shifts",
+        "additions/unconfirmed-objects",
       ],
       ["additions/rollouts", "additions/rounds", "additions/stages"],
       ["additions/conditional"],

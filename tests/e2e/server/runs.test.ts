@@ -46,6 +46,29 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     expect(await server.log(await server.apply(workspace, main), "apply")).toContain("1 added, 0 changed, 0 destroyed");
   });
 
+  it("fails a run without changes while an object is unconfirmed, until a person accepts it", async () => {
+    const [workspace, world] = [await server.workspace({ name: "unconfirmed" }), sharedDirectory()];
+    const headers = { Cookie: await server.signIn(server.token) };
+    const page = async () => (await server.send("GET", "/app/default/unconfirmed", { headers })).text;
+    const run = async (generation) => {
+      const main = volumeWithFile(`${world.path}/note`, generation);
+      return (await server.settled(await server.startRun(workspace, main, { "auto-apply": true, refresh: false })))
+        .status;
+    };
+    const act = (action, links = {}) =>
+      server.api("POST", `/workspaces/${workspace.id}/actions/${action}`, resource({}, links));
+    expect(await run(1)).toBe("applied");
+    const before = await server.api("GET", `/workspaces/${workspace.id}/current-state-version`);
+    expect(await run(2)).toBe("errored");
+    await act("dismiss-interruption");
+    expect(await run(2)).toBe("errored");
+    expect(await page()).toMatch(/Objects are unconfirmed.*<code>local_file\.note.*Accept/s);
+    await expect(act("accept-objects", { "state-version": before.id })).rejects.toThrow("The state has changed");
+    await act("accept-objects");
+    expect(await page()).not.toContain("Objects are unconfirmed");
+    expect(await run(2)).toBe("planned_and_finished");
+  });
+
   it("lists a workspace whose exact apply has lost an object, until that is restored", async () => {
     const [workspace, world] = [await server.workspace({ name: "lossy" }), sharedDirectory()];
     const headers = { Cookie: await server.signIn(server.token) };

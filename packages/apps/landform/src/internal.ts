@@ -5,6 +5,7 @@ export { findTiedChanges, noProgressErrors, type TiedChanges } from "@landform/e
 export { formatJson, planDocument } from "@landform/json-output";
 export type { OtherWorkspaces, PlannedWorkspace, WorkspaceDependency } from "@landform/multi-root";
 export {
+  acceptInKept,
   addressesLeftToReplace,
   chooseDialect,
   discardInKept,
@@ -18,6 +19,7 @@ export {
   releaseMeeting,
   remainderOf,
   standingLines,
+  unconfirmedInKept,
   withUnresolvedOf,
   writerExcerptOf,
 } from "@landform/project";

@@ -32,5 +32,10 @@ export function isSameDialect(a: object | undefined, b: object | undefined): boo
 
 /** Quote `text` for a POSIX shell, if it has special characters. */
 export function shellWord(text: string): string {
-  return /^[\w.:/@%+=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return /^[\w.:/@%+=,-]+$/.test(text) ? text : quotedWord(text);
+}
+
+/** `text` in a shell's single quotes, whether or not it needs them. */
+export function quotedWord(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
 }

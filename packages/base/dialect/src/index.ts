@@ -1,4 +1,4 @@
-export { commandFor, commandOf, isSameDialect, shellWord, withTarget } from "./advice.js";
+export { commandFor, commandOf, isSameDialect, quotedWord, shellWord, withTarget } from "./advice.js";
 export { hasBackendArgument, isArgumentOfOtherTool, releasesOfBackend, type ToolRelease } from "./backend-arguments.js";
 export {
   borrowedFeatures,

@@ -60,7 +60,7 @@ export {
 } from "./root.js";
 export type { RenderedUnit, UnitCommands, UsedErrorRule } from "./root-unit.js";
 export type { RootsOptions } from "./roots-options.js";
-export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
+export { hasChanges, hasWork, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export type { RootOutcome } from "./run/apply-root.js";
 export { applyRoots, type RootsResult, type RootsReview } from "./run/apply-roots.js";
 export type { RootsProgress } from "./run/apply-round.js";

@@ -1,6 +1,6 @@
 import { type Diagnostic, shape } from "@landform/diagnostics";
 import type { OperationContext } from "@landform/engine";
-import { isApplyable, type PlanMode } from "@landform/plan";
+import { isApplyable, needsApply, type PlanMode } from "@landform/plan";
 import type { PausedRun, PlanToReview } from "@landform/project";
 import type { Transfer } from "./root-move.js";
 import type { PlanToApply, RootUnit } from "./root-unit.js";
@@ -135,6 +135,11 @@ export function isUnfinished({ status }: Pick<RootPlan, "status">): boolean {
 
 export function isUnplanned({ status }: Pick<RootPlan, "status">): boolean {
   return status === "failed" || status === "skipped";
+}
+
+/** Whether the root has changes, or objects that an earlier apply found wrong and its apply must read. */
+export function hasWork(root: RootPlan): boolean {
+  return hasChanges(root) || (root.content !== undefined && needsApply(root.content.plan));
 }
 
 export function hasChanges(root: RootPlan): boolean {

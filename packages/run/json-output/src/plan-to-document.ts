@@ -3,7 +3,7 @@ import type { ModuleNode } from "@landform/config";
 import { compareStrings, type Value } from "@landform/cty";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
-import { formatTimestamp, isApplyable, isComplete, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { formatTimestamp, isComplete, needsApply, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { outputChangeDocument, pathSteps, resourceChangeDocument } from "./change-document.js";
 import { checkDocuments } from "./checks-document.js";
 import { configurationDocument } from "./configuration-document.js";
@@ -59,7 +59,7 @@ export function planDocument(
     ...(plan.relevantAttributes.length > 0 && { relevant_attributes: relevantAttributeDocuments(plan) }),
     ...(plan.checkResults.length > 0 && { checks: checkDocuments(plan.checkResults) }),
     timestamp: formatTimestamp(plan.timestamp),
-    ...(hasFeature(dialect, "planCompletenessFlags") && { applyable: isApplyable(plan), complete: isComplete(plan) }),
+    ...(hasFeature(dialect, "planCompletenessFlags") && { applyable: needsApply(plan), complete: isComplete(plan) }),
     ...(hasFeature(dialect, "erroredInPlanJson") && { errored: plan.errored }),
   };
   return { value, diagnostics: diags.items };

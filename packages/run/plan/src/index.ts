@@ -80,7 +80,16 @@ export type {
   ResourceInstanceChange,
 } from "./plan.js";
 export { isForgettingReplace, isReplace } from "./plan.js";
-export { formatPreviousAddress, formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
+export {
+  formatPreviousAddress,
+  formatUnread,
+  hasEffect,
+  isApplyable,
+  isComplete,
+  isMove,
+  needsApply,
+  unconfirmedChanges,
+} from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";
 export {
   type HealthKind,

@@ -1,5 +1,5 @@
 import { compareAbsResourceInstances, formatAbsResourceInstance } from "@landform/addrs";
-import { type State, statesEqual } from "@landform/state";
+import { type State, statesEqual, unconfirmedObjects } from "@landform/state";
 import { confirmsMember } from "./health-records.js";
 import type { OutputChange, Plan, PlanMode } from "./plan.js";
 
@@ -11,6 +11,21 @@ export function isApplyable(plan: Plan): boolean {
     return true;
   }
   return plan.changes.some(hasEffect) || plan.outputChanges.some((each) => changesState(each, plan.mode));
+}
+
+/** Whether a caller must apply the plan. Even one without changes has to read the objects that an apply found wrong. */
+export function needsApply(plan: Plan): boolean {
+  return isApplyable(plan) || (!plan.errored && plan.exact !== true && unconfirmedChanges(plan).length > 0);
+}
+
+/** The changes, including those that do nothing, of the objects that an earlier apply found wrong and this one must settle. */
+export function unconfirmedChanges({ mode, changes, previousRunState }: Plan): Plan["changes"] {
+  const listed = unconfirmedObjects(previousRunState);
+  if (mode !== "normal" || listed.size === 0) return [];
+  return changes.filter(
+    ({ previousAddress, deposedKey }) =>
+      deposedKey === undefined && listed.has(formatAbsResourceInstance(previousAddress)),
+  );
 }
 
 /** What a plan that only refreshes cannot know yet will never be known, and is no value. */

@@ -187,7 +187,15 @@ export { discardAddresses } from "./state/discard-addresses.js";
 export type { SavedState } from "./state/errored-state.js";
 export { findLocking } from "./state/find-locking.js";
 export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
-export { discardInKept, type KeptState, pendingInKept, recoverKept, withUnresolvedOf } from "./state/kept-state.js";
+export {
+  acceptInKept,
+  discardInKept,
+  type KeptState,
+  pendingInKept,
+  recoverKept,
+  unconfirmedInKept,
+  withUnresolvedOf,
+} from "./state/kept-state.js";
 /** @public */
 export type { PendingObject } from "./state/pending-objects.js";
 export { describeObjects } from "./state/pending-objects.js";

@@ -55,8 +55,15 @@ export {
 export { overrideStore } from "./override-store.js";
 export { isEncryptedState, readStateFile } from "./read-state-file.js";
 export { readRecords } from "./records/read-records.js";
-export { type FailedUpdate, type HealthRecord, isDiscardable, isHealthRecord } from "./records/record-kinds.js";
+export {
+  type FailedUpdate,
+  type HealthRecord,
+  isDiscardable,
+  isHealthRecord,
+  type Unconfirmed,
+} from "./records/record-kinds.js";
 export { listRecords, replaceRecords, type StateRecords } from "./records/state-records.js";
+export { isUnconfirmed, unconfirmedObjects } from "./records/unconfirmed-objects.js";
 export { unknownCreatesIn, withUnknownCreates } from "./records/unknown-creates.js";
 export { formatRecords, recordsMember } from "./records/write-records.js";
 export type {

@@ -1,6 +1,6 @@
 import {
   applyRoots,
-  hasChanges,
+  hasWork,
   isUnplanned,
   type RootOutcome,
   type RootPlan,
@@ -96,7 +96,7 @@ export class RootsApply {
     const roots = plan.roots.filter(({ name }) => !this.held.has(name));
     // Apply even an empty plan if its refresh found drift, so that the state stores the new values.
     const hasReadChanges = roots.some(({ content }) => content !== undefined && content.plan.drift.length > 0);
-    if (roots.some(hasChanges)) await this.#markStarted(roots);
+    if (roots.some(hasWork)) await this.#markStarted(roots);
     return this.hasStarted || hasReadChanges ? roots : [];
   }
 
@@ -106,7 +106,7 @@ export class RootsApply {
       const { status, reason } = outcomes.get(root.name) ?? {};
       if (status === "failed") this.held.set(root.name, "Failed");
       if (status === "skipped") this.held.set(root.name, `Not applied, because ${reason}`);
-      else if (hasChanges(root)) this.begun.add(root.name);
+      else if (hasWork(root)) this.begun.add(root.name);
     }
   }
 
@@ -158,7 +158,7 @@ export class RootsApply {
     if (this.hasStarted) return;
     this.hasStarted = true;
     if (this.#backlog.since !== undefined) await recordNextAppliedCommit(this.#job, this.#backlog.since);
-    const names = roots.filter(hasChanges).map(({ name }) => name);
+    const names = roots.filter(hasWork).map(({ name }) => name);
     await setApplyStatus(this.#job, "pending", `Applying ${names.join(", ")}`);
   }
 

@@ -170,12 +170,19 @@ export function credentialsOf({ key, settings }: CiJob): readonly string[] {
   return [settings.token, key.secret ?? settings.token];
 }
 
+/** Like the error that first named them, the list of unconfirmed objects has no instance keys. */
+function reviewWarningsOf({ warnings = [] }: RootPlan): readonly Diagnostic[] {
+  return warnings
+    .filter(isReviewWarning)
+    .flatMap((each) => (each.extra?.kind === "unconfirmedObjects" ? withoutInstanceKeys([each]) : each));
+}
+
 /** Build a report entry for each planned or removed root. Only the HTML page needs `withGraph`. */
 export async function reportEntriesOf(job: CiJob, plan: RootsPlan, withGraph = false): Promise<readonly ReportEntry[]> {
   const roots = new Map(plan.roots.map((root) => [root.name, root]));
   const withChecks = (await maskSecretsInDrift(plan)).roots.map((root) => ({
     ...root,
-    findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isReviewWarning)])],
+    findings: [...new Set([...root.findings, ...reviewWarningsOf(root)])],
   }));
   const reviewed = await reviewedRoots(
     { ...plan, roots: withChecks },

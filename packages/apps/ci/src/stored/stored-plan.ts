@@ -62,9 +62,9 @@ export async function decodeStoredPlan(plan: NonNullable<StoredReview["plan"]>):
   };
 }
 
-/** A failed `check` block, or replacements in a later round that the plan cannot list. */
+/** A failed `check` block, unconfirmed objects, or replacements in a later round that the plan cannot list. */
 export function isReviewWarning({ severity, extra }: Diagnostic): boolean {
-  if (extra?.kind === "carriedReplacement") return true;
+  if (extra?.kind === "carriedReplacement" || extra?.kind === "unconfirmedObjects") return true;
   return severity === "warning" && extra?.kind === "check" && extra.objectKind === "check";
 }
 

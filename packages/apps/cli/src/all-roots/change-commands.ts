@@ -8,6 +8,7 @@ import {
   encodeRootsPlan,
   explainRoots,
   hasChanges,
+  hasWork,
   isUnfinished,
   isUnplanned,
   leftOutWorkspacesNote,
@@ -146,7 +147,7 @@ export const plan = rootsCommand({
         `\nSaved the plan. To apply it, run: ${commandFor({ chdir: job.set.chdir }, context.program)} apply -all ${JSON.stringify(oneFile)}\n`,
       );
     }
-    return flags["detailed-exitcode"] && planned.roots.some(hasChanges) ? 2 : 0;
+    return flags["detailed-exitcode"] && planned.roots.some(hasWork) ? 2 : 0;
   },
 });
 

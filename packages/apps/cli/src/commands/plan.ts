@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { isApplyable } from "@landform/plan";
+import { needsApply } from "@landform/plan";
 import { deferredLine, planRequestFlags } from "@landform/project";
 import { flag, type OrderedFlag, parseFlags } from "@landform/system";
 import { jsonLogOption, summaryOption } from "../arguments/operation-flags.js";
@@ -96,7 +96,7 @@ export const plan: Command = withDifferences({
         mayRunRemotely: true,
         conclude(run) {
           if (run.kind !== "paused") return 0;
-          const hasWork = isApplyable(run.plan) || run.plan.origin.isRound === true;
+          const hasWork = needsApply(run.plan) || run.plan.origin.isRound === true;
           if (hasWork && showsText(context)) context.terminal.out(afterPlanNote(context, out, run.generatedTo));
           showRoundLine(context, deferredLine(run.plan, "plan"));
           return hasWork && parsed.flags["detailed-exitcode"] ? 2 : 0;

@@ -10,6 +10,7 @@ import {
   type Project,
   type StateSession,
 } from "@landform/project";
+import { unconfirmedObjects } from "@landform/state";
 import { flag, parseFlags } from "@landform/system";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
@@ -43,7 +44,7 @@ export const stateRecover: Command = withJsonOption({
       { flag: "-adopt", text: "Add the listed objects to the state: those at the given addresses, or else all." },
       {
         flag: "-discard",
-        text: "Forget what interrupted runs have left, without touching any object. With addresses, forget only the records of those. With IDs, delete those copies instead, or with the word copies all of them.",
+        text: "Forget what interrupted runs have left, without touching any object. With addresses, forget only the records of those, which also accepts an unconfirmed object as it is. With IDs, delete those copies instead, or with the word copies all of them.",
       },
       {
         flag: "-restore=ID",
@@ -124,9 +125,21 @@ function show(
   const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets this list, and -discard ADDRESS one object.`;
   const isComplete = !isDenied(diagnostics);
   const none = isComplete ? nothing : "The state itself and this machine record no interrupted run.";
-  const text = paragraphs.length === 0 ? none : [...paragraphs, advice].join("\n\n");
+  const unconfirmed = [...unconfirmedObjects(session.manager.state).keys()];
+  const parts = [
+    ...(paragraphs.length === 0 ? [] : [...paragraphs, advice]),
+    ...listed("An apply found these objects wrong. Repair them, or accept each with -discard ADDRESS:", unconfirmed),
+  ];
+  const text = parts.length === 0 ? none : parts.join("\n\n");
   const pending = objects.map(({ importBlock, ...object }) => ({ ...object, import_block: importBlock }));
-  const fields = { type: "pending_recovery", recoverable, objects: pending, unknown, complete: isComplete };
+  const fields = {
+    type: "pending_recovery",
+    recoverable,
+    objects: pending,
+    unknown,
+    ...(unconfirmed.length > 0 && { unconfirmed }),
+    complete: isComplete,
+  };
   showMessage(context, { text: `${text}\n`, line: { level: "info", message: text, fields } });
   return 0;
 }

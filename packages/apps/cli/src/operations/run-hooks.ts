@@ -64,7 +64,7 @@ export function runHooks(
     report(diagnostics, step) {
       if (step === "lock" || step === "unlock") return show(diagnostics);
       const fresh = diagnostics === summarized ? afterSummary(context, diagnostics) : diagnostics;
-      const earlier = step === "apply" && goal === "apply" ? held.filter(isNotOfCheckBlock) : held;
+      const earlier = step === "apply" && goal === "apply" ? held.filter(outlastsApply) : held;
       held = [
         ...earlier,
         ...(step === "plan" && dropsRepeats ? withoutRepeats(withoutRepeatedWarnings(fresh)) : fresh),
@@ -83,8 +83,9 @@ export function runHooks(
   return { hooks, flush };
 }
 
-/** Whether a diagnostic is not from a `check` block. Those of the plan are dropped, because the apply repeats them. */
-function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
+/** What a plan says of `check` blocks and unconfirmed objects is dropped, because the apply checks both again. */
+function outlastsApply({ extra }: Diagnostic): boolean {
+  if (extra?.kind === "unconfirmedObjects") return false;
   return extra?.kind !== "check" || extra.objectKind !== "check";
 }
 

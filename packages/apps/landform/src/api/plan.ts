@@ -13,8 +13,8 @@ import {
   type ActionReason,
   formatPreviousAddress,
   hasEffect,
-  isApplyable,
   isMove,
+  needsApply,
   objectSelector,
   type PlanMode,
   type Rollout,
@@ -84,7 +84,7 @@ export function contentOf(plan: object): PlanContent | undefined {
 /** A plan with the configuration that it was made from. It holds no lock, and logging it shows no values. */
 export class LandformPlan {
   readonly mode: PlanMode;
-  /** Whether applying the plan would change objects, outputs or the state. */
+  /** Whether applying the plan would change objects, outputs or the state, or has unconfirmed objects to read. */
   readonly hasChanges: boolean;
   readonly summary: PlanSummary;
   /** The objects that change, move or are imported, in address order. */
@@ -103,7 +103,7 @@ export class LandformPlan {
     this.#content = content;
     contents.set(this, content);
     this.mode = content.plan.mode;
-    this.hasChanges = isApplyable(content.plan) || content.plan.origin.isRound === true;
+    this.hasChanges = needsApply(content.plan) || content.plan.origin.isRound === true;
     this.waiting = deferredBlocks(content.plan);
     this.rollouts = rolloutsOf(content);
     this.changes = changesOf(content);

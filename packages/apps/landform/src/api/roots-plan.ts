@@ -2,7 +2,7 @@ import { colored, type Diagnostic, hasErrors, plain } from "@landform/diagnostic
 import {
   encodeRootsPlan,
   explainRoots,
-  hasChanges,
+  hasWork,
   isUnfinished,
   type RootExplanation,
   type RootPlan,
@@ -59,7 +59,7 @@ export class LandformRootsPlan {
     this.#content = content;
     contents.set(this, content);
     this.roots = roots;
-    this.hasChanges = content.roots.some(hasChanges);
+    this.hasChanges = content.roots.some(hasWork);
     this.needsAnotherRound = content.roots.some(isUnfinished);
     const sum = (key: keyof PlanSummary): number => roots.reduce((total, { plan }) => total + plan.summary[key], 0);
     this.summary = {

@@ -1,7 +1,7 @@
 import { RequestError } from "../errors.js";
 import { inWorkspace } from "../http/finders.js";
 import { param, type Route, route } from "../http/route.js";
-import { dismissInterruption } from "../runs/interrupted-apply.js";
+import { settleRecords } from "../runs/interrupted-apply.js";
 import { holdsLock } from "../runs/locks.js";
 import { deleteJournalEntry, isBatchName, readBatches } from "../store/journal.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
@@ -10,7 +10,7 @@ import { sendList } from "./send.js";
 
 const base = "/workspaces/:workspace";
 
-/** What interrupted applies have left. landform's client reads the journals that the server could not recover. */
+/** What interrupted and failed applies have left. landform's client reads the journals that the server could not recover. */
 export const journalRoutes: readonly Route[] = [
   route(`GET ${base}/journal-entries`, "read-state-history", inWorkspace, async (request) =>
     sendList(request, [...(await readBatches(request.database, request.workspace.id))], ([id, content]) => ({
@@ -29,13 +29,16 @@ export const journalRoutes: readonly Route[] = [
     });
     return request.http.body(null, 204);
   }),
-  route(`POST ${base}/actions/dismiss-interruption`, "write-state", inWorkspace, async (request) => {
-    const { database, workspace, token, http } = request;
-    const given = await readResource(request, {
-      attributes: {},
-      relationships: { "state-version": linkedId.optional() },
-    });
-    await database.transaction((each) => dismissInterruption(each, workspace.id, token, given["state-version"]));
-    return http.body(null, 204);
-  }),
+  ...(["dismiss-interruption", "accept-objects"] as const).map((action) =>
+    route(`POST ${base}/actions/${action}`, "write-state", inWorkspace, async (request) => {
+      const { database, workspace, token, http } = request;
+      const given = await readResource(request, {
+        attributes: {},
+        relationships: { "state-version": linkedId.optional() },
+      });
+      const settlement = { action, token, seenStateId: given["state-version"] };
+      await database.transaction((each) => settleRecords(each, workspace.id, settlement));
+      return http.body(null, 204);
+    }),
+  ),
 ];

@@ -1,4 +1,12 @@
-import { discardInKept, type KeptState, type PendingRecovery, pendingInKept, recoverKept } from "landform/internal";
+import {
+  acceptInKept,
+  discardInKept,
+  type KeptState,
+  type PendingRecovery,
+  pendingInKept,
+  recoverKept,
+  unconfirmedInKept,
+} from "landform/internal";
 import { z } from "zod";
 import type { Store, Transaction } from "../database/database.js";
 import { secretsIn } from "../environment/variable-secrets.js";
@@ -38,12 +46,19 @@ export async function recoverWorkspace(transaction: Transaction, workspace: Work
   return save(transaction, workspace, kept, await recoverKept(kept, version), origin);
 }
 
-/** A person has dealt with the objects. `seenStateId` is the state version that their page showed. */
-export async function dismissInterruption(
+interface Settlement {
+  /** Forget what an interrupted apply may have left, or accept the objects that an apply has found wrong. */
+  readonly action: "dismiss-interruption" | "accept-objects";
+  readonly token: Token;
+  /** The state version that the person's page showed. */
+  readonly seenStateId: string | undefined;
+}
+
+/** A person has dealt with the objects of a notice. */
+export async function settleRecords(
   transaction: Transaction,
   workspaceId: string,
-  token: Token,
-  seenStateId: string | undefined,
+  { action, token, seenStateId }: Settlement,
 ): Promise<void> {
   const found = await workspaceForUpdate(transaction, workspaceId);
   if (found.lockHolder !== null) throw lockedError(found);
@@ -52,7 +67,8 @@ export async function dismissInterruption(
   const workspace = await recoverWorkspace(transaction, found);
   const batches = await readBatches(transaction, workspaceId);
   const kept = { batches, snapshot: await readState(transaction, workspace.stateVersionId) };
-  await save(transaction, workspace, kept, await discardInKept(kept), { createdBy: token.name });
+  const settled = await (action === "accept-objects" ? acceptInKept(kept) : discardInKept(kept));
+  await save(transaction, workspace, kept, settled, { createdBy: token.name });
 }
 
 /** Whether the journal may be that of a job which is still at work. */
@@ -74,16 +90,27 @@ export async function findInterruption(
   // A client that has the lock may be applying.
   if (lockTokenId !== null || (await isJournalInUse(store, workspace))) return undefined;
   const batches = await readBatches(store, id);
-  if (batches.size === 0 && plainVersions.has(stateVersionId)) return undefined;
-  const snapshot = await readState(store, stateVersionId);
-  if (batches.size === 0 && !(snapshot && carriesJournal(snapshot))) {
-    if (plainVersions.size >= mostPlainVersions) plainVersions.clear();
-    plainVersions.add(stateVersionId);
-    return undefined;
-  }
+  const snapshot = await (batches.size === 0 ? readUnlessPlain : readState)(store, stateVersionId);
+  if (batches.size === 0 && snapshot === undefined) return undefined;
   const pending = await pendingInKept({ snapshot, batches });
   if (pending === undefined) return "unreadable";
   return pending.recoverable.length + pending.objects.length + pending.unknown.length > 0 ? pending : undefined;
+}
+
+/** The addresses of the objects that an apply has found wrong. */
+export async function findUnconfirmed(store: Store, stateVersionId: string): Promise<readonly string[]> {
+  const snapshot = await readUnlessPlain(store, stateVersionId);
+  return snapshot === undefined ? [] : unconfirmedInKept(snapshot);
+}
+
+/** Undefined if the state version carries neither a journal nor records. */
+async function readUnlessPlain(store: Store, stateVersionId: string | null): Promise<Buffer | undefined> {
+  if (plainVersions.has(stateVersionId)) return undefined;
+  const snapshot = await readState(store, stateVersionId);
+  if (snapshot && carriesJournal(snapshot)) return snapshot;
+  if (plainVersions.size >= mostPlainVersions) plainVersions.clear();
+  plainVersions.add(stateVersionId);
+  return undefined;
 }
 
 async function save(

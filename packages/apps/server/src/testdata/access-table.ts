@@ -148,6 +148,7 @@ const table = `
   read   workspace     GET /workspaces/:workspace/journal-entries
   apply  workspace     DELETE /workspaces/:workspace/journal-entries/:entry
   apply  workspace     POST /workspaces/:workspace/actions/dismiss-interruption
+  apply  workspace     POST /workspaces/:workspace/actions/accept-objects
   apply  workspace     PUT /signed/state-uploads/:version/:ticket
   apply  workspace     PUT /signed/json-uploads/:version/:ticket
   apply  workspace     POST /configuration-versions/:configuration/actions/archive

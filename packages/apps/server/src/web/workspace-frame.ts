@@ -15,6 +15,7 @@ import { objectCount, statusBadge, tagLinks, trailTo, workspacePath } from "./de
 import { holdSummary, holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
 import { ago, type Html, live, navigation, notice, sendPage } from "./layout.js";
+import { unconfirmedNotice } from "./unconfirmed-notice.js";
 import { loadWording, triggerMessagesOf } from "./wording.js";
 import { workspaceFacts } from "./workspace-facts.js";
 
@@ -121,7 +122,7 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
 
 async function notices(request: WorkspacePageRequest): Promise<Html> {
   const { failedChecks } = request.workspace;
-  return html`${await lockNotice(request)}${await interruptionNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
+  return html`${await lockNotice(request)}${await interruptionNotice(request)}${await unconfirmedNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}`;
 }
 

@@ -2,7 +2,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { usesWholeOutputs } from "@landform/repository/states";
 import { moveObjectsBetweenStates } from "../moves/transfer-objects.js";
 import type { RootsRun } from "../root.js";
-import { hasChanges, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
+import { hasChanges, hasWork, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { outputsOfPlan } from "../units/unit-runs.js";
 import { appliedOutputs, applyRoot, hasStopped, type RootOutcome } from "./apply-root.js";
 import { walkRoots } from "./walk-roots.js";
@@ -142,7 +142,7 @@ async function outdatedPlanWarning(root: RootPlan, before: readonly RootOutcome[
 
 /** Returns a function that reports a root's start, or its `outcome`, and passes that on. */
 function trackProgress({ roots }: RootsPlan, onProgress: RoundOptions["onProgress"]) {
-  const changing = new Set(roots.filter((root) => root.paused && hasChanges(root)).map(({ name }) => name));
+  const changing = new Set(roots.filter((root) => root.paused && hasWork(root)).map(({ name }) => name));
   const running = new Set<string>();
   let finished = 0;
   return <Outcome extends RootOutcome | undefined>(name: string, outcome: Outcome): Outcome => {

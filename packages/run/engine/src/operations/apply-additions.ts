@@ -1,8 +1,8 @@
 // Everything that an apply does beyond Terraform's is listed here.
 
 import type { Graph } from "@landform/dag";
-import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import type { Plan } from "@landform/plan";
+import { type Diagnostic, type DiagnosticList, hasErrors, isLossReport } from "@landform/diagnostics";
+import { type Plan, unconfirmedChanges } from "@landform/plan";
 import type { State } from "@landform/state";
 import { changedFileErrors } from "../additions/changed-files/changed-files.js";
 import { ClosingRead } from "../additions/common/closing-read.js";
@@ -19,6 +19,7 @@ import { walkWithRetry } from "../additions/retry/retry-deletions.js";
 import type { RolloutApply, WaveHost } from "../additions/rollouts/apply-rollouts.js";
 import { checkSurvivors, withSuspectsRead } from "../additions/shared-objects/check-survivors.js";
 import { importErrors } from "../additions/stages/guard-imports.js";
+import type { prepareConfirmation } from "../additions/unconfirmed-objects/confirm-objects.js";
 import type { OrderingSteps } from "../graph/apply-graph.js";
 import type { BuiltApplyGraph } from "../graph/build-apply-graph.js";
 import type { Vertex } from "../graph/vertex.js";
@@ -38,6 +39,12 @@ export type { RolloutApply };
 export async function loadRollouts(plan: Plan, start: State): Promise<RolloutApply | undefined> {
   if (plan.mode !== "normal" || !plan.lifecycleRules?.some(({ rollout }) => rollout !== undefined)) return undefined;
   return (await import("../additions/rollouts/apply-rollouts.js")).prepareRollouts(plan, start);
+}
+
+/** Only a plan with an object that an earlier apply found wrong loads that addition. */
+export async function loadConfirmation(plan: Plan): Promise<typeof prepareConfirmation | undefined> {
+  if (unconfirmedChanges(plan).length === 0) return undefined;
+  return (await import("../additions/unconfirmed-objects/confirm-objects.js")).prepareConfirmation;
 }
 
 export function addedOrders({ exact, mayFollowRound, rollouts }: Plan): OrderingSteps {
@@ -77,7 +84,7 @@ export interface ApplyAdditions {
   readonly walk: (walking: Walk<Vertex>) => Promise<void>;
   /** Runs after the walk, while the providers are still available. */
   readonly finish: () => Promise<void>;
-  /** Runs after `finish`. It only reads and reports, and returns at once after an interrupt. */
+  /** Runs after `finish`. It changes no object, and starts no read after an interrupt. */
   readonly readBack: () => Promise<void>;
 }
 
@@ -86,12 +93,14 @@ export function createApplyAdditions(
   run: ApplyRun,
   diags: DiagnosticList,
   waves?: { readonly rollouts: RolloutApply } & Pick<WaveHost, "store" | "mayGoOn">,
+  confirmation?: typeof prepareConfirmation,
 ): ApplyAdditions {
   const { graph, configVertices } = built;
   const plain = tolerateUnusedValues((vertex) => applyVertex(vertex, run), graph, run);
   const checked = withDoubtsChecked(withSuspectsRead(plain, run), run);
   const schedule = hasConditionalChanges(run.plan) ? new Schedule(graph, checked, run, diags) : undefined;
   const checkLostObjects = prepareLostObjectsCheck(configVertices, run);
+  const confirmObjects = confirmation?.(configVertices, run);
   const walkPart = (part: Graph<Vertex>, walking: Walk<Vertex>): Promise<void> => {
     const scheduled = { ...walking, run, holdsVerticesBack: schedule !== undefined };
     return walkWithRetry(part, { ...scheduled, onRecovery: () => schedule?.recover() }, diags);
@@ -108,6 +117,7 @@ export function createApplyAdditions(
       await checkSurvivors(run, diags);
     },
     async readBack() {
+      const hasFailed = run.isStopping() || hasErrors(diags.items.filter((each) => !isLossReport(each)));
       const closing = new ClosingRead(run);
       try {
         const [lost = []] = await Promise.all([
@@ -118,6 +128,7 @@ export function createApplyAdditions(
       } finally {
         diags.addAll(closing.close());
       }
+      diags.addAll((await confirmObjects?.(hasFailed)) ?? []);
     },
   };
 }

@@ -43,6 +43,7 @@ import {
   addedOrders,
   addedRefusals,
   createApplyAdditions,
+  loadConfirmation,
   loadRollouts,
   type RolloutApply,
   withStageGuard,
@@ -113,6 +114,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   };
   diags.addAll(await addedRefusals(built, runInput, planned));
   if (diags.hasErrors) return;
+  const confirmation = await loadConfirmation(plan);
   const unchecked = new UncheckedImports(runInput.context.guard === undefined ? [] : plan.changes);
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
@@ -169,6 +171,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
       store: async () => (await request.store?.(() => storable(working.snapshot()))) ?? [],
       mayGoOn: () => !stop.aborted && drain.admitsWave(),
     },
+    confirmation,
   );
   await walk({
     name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",

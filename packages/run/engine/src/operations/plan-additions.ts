@@ -3,6 +3,7 @@
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import type { LifecycleRule, Plan } from "@landform/plan";
+import { unconfirmedObjects } from "@landform/state";
 import type { AddedNotes } from "../additions/common/added-notes.js";
 import { conditionalReplacements } from "../additions/conditional/conditional-replacements.js";
 import { replacementsForcedByOutputs } from "../additions/conditional/forced-by-outputs.js";
@@ -123,6 +124,12 @@ function unintendedChanges(
     ...(mode === "destroy" ? [] : destroyedInUnreadModules(context.config, changes)),
     ...(isSelectionComplete ? leftMembers(request.componentTargets ?? [], plan, moves, selection) : []),
   ];
+}
+
+/** Only a state that lists objects which an apply found wrong loads that addition. A destroy ends them. */
+export async function nameUnconfirmed(plan: Plan): Promise<readonly Diagnostic[]> {
+  if (plan.mode === "destroy" || unconfirmedObjects(plan.previousRunState).size === 0) return [];
+  return [(await import("../additions/unconfirmed-objects/unconfirmed-warning.js")).unconfirmedWarning(plan)];
 }
 
 /** Give `plan` its waves. Returns the errors if it cannot be applied in waves. */

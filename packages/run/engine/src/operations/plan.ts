@@ -57,7 +57,7 @@ import { unknownReplacements } from "../walk/plan/unmatched-replacements.js";
 import { unmatchedRules } from "../walk/plan/unmatched-rules.js";
 import { walk } from "../walk/walk.js";
 import { checkApplyOrder } from "./check-apply-order.js";
-import { addedMembers, addWaves, amendRefresh, amendResults, guardPlan } from "./plan-additions.js";
+import { addedMembers, addWaves, amendRefresh, amendResults, guardPlan, nameUnconfirmed } from "./plan-additions.js";
 import { validateConfig } from "./validate.js";
 
 /**
@@ -138,7 +138,7 @@ function planOnce(
     const added = addedMembers(results, notes, planning);
     const value = assemblePlan({ ...planning, context, results, functionResults, added, errored: diags.hasErrors });
     if (moveTrial !== undefined) return { value, diagnostics: diags.items };
-    const findings = [...guardPlan(value, planning)];
+    const findings = [...guardPlan(value, planning), ...(await nameUnconfirmed(value))];
     if (request.discardsChanges !== true) findings.push(...(await addWaves(value, planning)));
     diags.addAll(findings);
     if (hasErrors(findings)) return { value: { ...value, errored: true }, diagnostics: diags.items };

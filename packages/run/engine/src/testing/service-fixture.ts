@@ -61,7 +61,8 @@ const item = withClient<Service>().defineResource({
   },
   update({ prior, planned, client, error }) {
     if (client.does(`update ${planned.label}`)) return error("Update failed", "");
-    client.items.set(prior.id ?? "", { ...planned, size: prior.size });
+    const { size } = client.items.get(prior.id ?? "") ?? prior;
+    client.items.set(prior.id ?? "", { ...planned, size });
     return { ...planned, id: prior.id };
   },
   async read({ prior, client, error }) {
@@ -103,14 +104,24 @@ export interface Edited {
   readonly diagnostics: readonly Diagnostic[];
   readonly messages: readonly string[];
   readonly state: State;
+  /** Plan and apply once more, from `state`. */
+  readonly again: (options?: AgainOptions) => Promise<Edited>;
+}
+
+interface AgainOptions extends EditOptions {
+  /** In place of the last source. */
+  readonly source?: string;
+  /** The value of `$V`, by default 2. */
+  readonly version?: number;
+  /** What happens before the plan. */
+  readonly before?: (service: Service) => void;
 }
 
 /** Apply `source` with `$V` as 1, and then as 2. The result is about the second apply. */
 export async function edit(source: Files | string, options: EditOptions = {}): Promise<Edited> {
   const service = new Service();
-  const { state } = await run(await contextAt(source, "1", service), emptyState, service, {});
-  const { exact, signal } = options;
-  return run({ ...(await contextAt(source, "2", service)), exact, ...(signal && { signal }) }, state, service, options);
+  const first = await run(source, emptyState, service, { version: 1 });
+  return first.again(options);
 }
 
 async function contextAt(source: Files | string, version: string, service: Service): Promise<OperationContext> {
@@ -136,11 +147,15 @@ async function contextAt(source: Files | string, version: string, service: Servi
 }
 
 async function run(
-  context: OperationContext,
+  source: Files | string,
   priorState: State,
   service: Service,
-  options: EditOptions,
+  options: AgainOptions,
 ): Promise<Edited> {
+  const { exact, signal, version = 2 } = options;
+  const context = { ...(await contextAt(source, String(version), service)), exact, ...(signal && { signal }) };
+  service.failing.clear();
+  options.before?.(service);
   const planned = await plan(context, { ...planRequest, priorState, ...options.request });
   invariant(planned.value !== undefined && !hasErrors(planned.diagnostics), formatDiagnostics(planned.diagnostics));
   service.log.length = 0;
@@ -155,5 +170,6 @@ async function run(
     diagnostics,
     messages: diagnostics.map(({ severity, summary }) => `${severity}: ${summary}`),
     state: applied.state,
+    again: (next = {}) => run(next.source ?? source, applied.state, service, next),
   };
 }

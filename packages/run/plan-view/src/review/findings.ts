@@ -15,7 +15,7 @@ function findingOf(diagnostic: Diagnostic): Finding {
     severity,
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
-    ...(isLossReport(diagnostic) && { keepsLines: true }),
+    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects") && { keepsLines: true }),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,
   };

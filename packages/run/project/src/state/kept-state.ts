@@ -3,7 +3,7 @@ import { newestCompared } from "@landform/dialect";
 import {
   formatRecords,
   formatStateFile,
-  isDiscardable,
+  isUnconfirmed,
   mayHaveCreated,
   readStateFile,
   recordsMember,
@@ -11,6 +11,7 @@ import {
   type SideObjects,
   StateManager,
   type StateStore,
+  unconfirmedObjects,
   unknownCreatesIn,
   withUnknownCreates,
 } from "@landform/state";
@@ -57,9 +58,27 @@ export async function discardInKept({ snapshot }: KeptState): Promise<KeptState>
   const opened = await open(bare);
   if (opened === undefined) return bare;
   const { manager } = opened.places;
-  const state = replaceRecords(manager.state, (record) => isDiscardable(record) || record.kind === "discardedCreate");
+  const state = replaceRecords(manager.state, ({ kind }) => kind === "unknownCreate" || kind === "discardedCreate");
   if (manager.journal === undefined && state === manager.state) return bare;
   manager.setJournal(undefined);
+  manager.setState(state);
+  await manager.persist();
+  return opened.result;
+}
+
+/** The addresses of the objects that an apply has found wrong. An encrypted state shows none. */
+export function unconfirmedInKept(snapshot: Uint8Array): readonly string[] {
+  const file = readStateFile(snapshot, dialect).value;
+  return file === undefined ? [] : [...unconfirmedObjects(file.state).keys()];
+}
+
+/** Accept those objects as they are. */
+export async function acceptInKept(kept: KeptState): Promise<KeptState> {
+  const opened = await open(kept);
+  if (opened === undefined) return kept;
+  const { manager } = opened.places;
+  const state = replaceRecords(manager.state, isUnconfirmed);
+  if (state === manager.state) return kept;
   manager.setState(state);
   await manager.persist();
   return opened.result;

@@ -1,5 +1,5 @@
 /** A fact about one resource instance that landform keeps in the state. A new kind also needs a row in `recordKinds`. */
-export type StateRecord = HealthRecord | UnknownCreate | DiscardedCreate | RecoveryTaint | UnknownRecord;
+export type StateRecord = HealthRecord | UnknownCreate | DiscardedCreate | RecoveryTaint | Unconfirmed | UnknownRecord;
 
 /** A fact about one resource instance or data source of a rollout's fleet. */
 export type HealthRecord =
@@ -50,6 +50,16 @@ interface RecoveryTaint {
   readonly identity: string;
 }
 
+/** An apply has found the object wrong, and no read has shown it as declared since. */
+export interface Unconfirmed {
+  readonly kind: "unconfirmed";
+  readonly cause: (typeof unconfirmedCauses)[number];
+  /** The names of the attributes that differed. It is empty if the object was gone. */
+  readonly attributes: readonly string[];
+}
+
+const unconfirmedCauses = ["replacedParent", "sharedObject", "ignoredUpdate", "undoneUpdate"] as const;
+
 /** A record of a later release, or a damaged one. It is written back as it was read. */
 interface UnknownRecord {
   readonly kind: "unknown";
@@ -69,7 +79,7 @@ interface KindRules<Kind extends RecordKind> {
    * - `never`: nothing
    */
   readonly endsWith: "rollout" | "removal" | "arrival" | "never";
-  /** `state recover -discard ADDRESS` and the server's Dismiss delete it. */
+  /** `state recover -discard ADDRESS` deletes it. */
   readonly isDiscardable?: true;
   /** Returns undefined if a member is missing or has the wrong type. */
   readonly decode: (json: JsonObject) => (StateRecord & { readonly kind: Kind }) | undefined;
@@ -100,6 +110,7 @@ export const recordKinds: { readonly [Kind in RecordKind]: KindRules<Kind> } = {
     endsWith: "removal",
     decode: ({ identity }) => (typeof identity === "string" ? { kind: "recoveryTaint", identity } : undefined),
   },
+  unconfirmed: { endsWith: "removal", isDiscardable: true, decode: decodeUnconfirmed },
 };
 
 /** What ends `record`. One of an unknown kind is about the object at its address. */
@@ -118,11 +129,17 @@ export function isDiscardable({ kind }: StateRecord): boolean {
 
 function decodeFailedUpdate({ paths, digest, changesHidden }: JsonObject): FailedUpdate | undefined {
   if (typeof digest !== "string" || typeof changesHidden !== "boolean") return undefined;
-  return Array.isArray(paths) && paths.every(isPath)
+  return Array.isArray(paths) && paths.every(isTextList)
     ? { kind: "failedUpdate", paths, digest, changesHidden }
     : undefined;
 }
 
-function isPath(json: unknown): json is readonly string[] {
+function decodeUnconfirmed(json: JsonObject): Unconfirmed | undefined {
+  const cause = unconfirmedCauses.find((each) => each === json.cause);
+  const { attributes } = json;
+  return cause !== undefined && isTextList(attributes) ? { kind: "unconfirmed", cause, attributes } : undefined;
+}
+
+function isTextList(json: unknown): json is readonly string[] {
   return Array.isArray(json) && json.every((step) => typeof step === "string");
 }

@@ -31,6 +31,7 @@ const runs: Sentences = {
 };
 
 const states: Sentences = {
+  "POST /workspaces/*/actions/accept-objects": "accept the unconfirmed objects of {workspace:first}",
   "POST /workspaces/*/actions/dismiss-interruption": "dismiss an interrupted apply in {workspace:first}",
   "DELETE /workspaces/*/journal-entries/*": "delete a part of the journal of {workspace:first}",
   "POST /workspaces/*/actions/lock": "lock {workspace:first}",

@@ -1,24 +1,41 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Unconfirmed } from "@landform/state";
 import { errorAt } from "../../diagnostics.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { formatDamage, isDamage, type Reading } from "./find-damage.js";
+import { acceptAdvice, listUnconfirmed } from "./list-unconfirmed.js";
 
-/** Read the objects of finished updates again. The result is one error if some are not as planned. */
+interface UpdateCheck {
+  readonly cause: Unconfirmed["cause"];
+  readonly read: (update: ApplyVertex) => Promise<Reading>;
+  /** Says how to repair the objects. */
+  readonly explain: (addresses: readonly string[]) => string;
+}
+
+/** Read the objects of finished updates again. If some are not as planned, the state lists them and the result is one error. */
 export async function checkUpdates(
   updates: readonly ApplyVertex[],
-  read: (update: ApplyVertex) => Promise<Reading>,
-  explain: (addresses: readonly string[]) => string,
+  { cause, read, explain }: UpdateCheck,
+  run: ApplyRun,
 ): Promise<Diagnostic | undefined> {
   const checks = updates.map(async (update) => {
     const damage = await read(update);
-    return isDamage(damage) ? [{ address: formatAbsResourceInstance(update.change.address), damage }] : [];
+    if (!isDamage(damage)) return [];
+    listUnconfirmed(update.change.address, cause, damage, run);
+    return [{ address: formatAbsResourceInstance(update.change.address), damage }];
   });
   const found = (await Promise.all(checks)).flat();
   if (found.length === 0) return undefined;
   const addresses = found.map(({ address }) => address).toSorted();
   const lines = found.map(({ address, damage }) => formatDamage(address, damage)).toSorted();
-  const detail = `The provider reported success, but a read afterwards shows:\n\n${lines.join("\n")}\n\n${explain(addresses)}`;
+  const detail = [
+    "The provider reported success, but a read afterwards shows:",
+    lines.join("\n"),
+    explain(addresses),
+    acceptAdvice(addresses, run),
+  ].join("\n\n");
   return {
     ...errorAt(undefined, "Update did not take effect", detail),
     extra: { kind: "ineffective-update", addresses },

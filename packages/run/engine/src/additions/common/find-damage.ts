@@ -1,4 +1,4 @@
-import { asMap, getAttribute, rawEquals, type Value, valuesEqual } from "@landform/cty";
+import { asMap, getAttribute, isWhollyKnown, rawEquals, type Value, valuesEqual } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { ApplyVertex } from "../../graph/vertex.js";
 import { evaluateConfig } from "../../resource/evaluate-config.js";
@@ -20,6 +20,11 @@ export type Reading = Damage | { readonly kind: "intact" } | { readonly kind: "u
 export interface ObjectToRead extends Pick<ApplyVertex, "resource" | "change"> {
   /** Whether an argument may still have the value from before the apply, as it does if its update has not run. */
   readonly mayBeAsBefore?: boolean;
+  /**
+   * Set if an earlier apply found the object wrong. Only these attributes count then, or all if it was gone, and an object
+   * that cannot be compared with its block counts as unread.
+   */
+  readonly wasWrongIn?: readonly string[];
 }
 
 const intact: Reading = { kind: "intact" };
@@ -37,22 +42,32 @@ export async function findDamage(step: ObjectToRead, run: ApplyRun): Promise<Rea
   const instance = declaredInstance(step, run, ignored)?.instance;
   const present = unmarked(read.object.value);
   const { before, after: planned } = step.change.change;
-  if (instance === undefined || rawEquals(present, unmarked(planned))) return intact;
+  // A new version of the provider may have dropped an attribute.
+  const wasWrongIn = step.wasWrongIn?.filter((name) => asMap(present).has(name)) ?? [];
+  const undecided: Reading = step.wasWrongIn === undefined ? intact : { kind: "unread" };
+  if (rawEquals(present, unmarked(planned))) return intact;
+  if (instance === undefined) return undecided;
   return instance.block.limiter.run(async () => {
     if (run.isStopping()) return { kind: "unread" };
     const recorded = (await readStored(instance, stored, ignored))?.value ?? planned;
-    const unexpected = step.mayBeAsBefore
+    const differing = step.mayBeAsBefore
       ? differences(present, before).filter((name) => isEqualIn(name, present, planned) !== true)
       : [planned, recorded].flatMap((each) => differences(present, each));
+    // The plan may not have known the new value, and the update may have returned the old one.
+    const unchanged = wasWrongIn.filter((name) => before.kind === "known" && isEqualIn(name, present, before));
+    const unexpected = [...differing, ...unchanged].filter(
+      (name) => wasWrongIn.length === 0 || wasWrongIn.includes(name),
+    );
     if (unexpected.length === 0) return intact;
     const config = await evaluateConfig(instance, ignored);
     const next = config && (await planChange(instance, read.object, config, {}, ignored));
-    if (next === undefined) return intact;
+    if (config === undefined || next === undefined) return undecided;
     const declared = next.change.after;
     const names = differences(present, declared)
       .filter((name) => unexpected.includes(name))
       .filter((name) => !step.mayBeAsBefore || !isLeftByUpdate(name, { before, recorded, present, declared }));
-    return names.length === 0 ? intact : { kind: "differs", names, present };
+    if (names.length > 0) return { kind: "differs", names, present };
+    return isWhollyKnown(config) ? intact : undecided;
   });
 }
 

@@ -72,7 +72,7 @@ describe("an update that stands in for a replacement", () => {
   test("fails the apply if the service ignores it", async () => {
     const { messages, diagnostics } = await edit(kept("size = $V"));
     expect(messages).toEqual(["error: Update did not take effect"]);
-    expect(diagnostics[0].detail).toMatch(/svc_item\.a: differs now in size.*apply -replace=svc_item\.a$/s);
+    expect(diagnostics[0].detail).toMatch(/svc_item\.a: differs now in size.*apply -replace=svc_item\.a\n/s);
   });
 
   test("advises the replacement if it fails", async () => {

@@ -1,13 +1,13 @@
 // An update that stands in for a replacement cannot always do its work.
 
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { commandFor, shellWord } from "@landform/dialect";
 import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import type { ApplyVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { checkUpdates } from "../common/check-updates.js";
 import type { ClosingRead } from "../common/closing-read.js";
+import { replaceCommand } from "../common/list-unconfirmed.js";
 
 /** Report the updates that the provider has accepted and not made. */
 export async function checkStandIns(
@@ -18,8 +18,12 @@ export async function checkStandIns(
 ): Promise<void> {
   const error = await checkUpdates(
     updates,
-    (update) => closing.read(update),
-    (addresses) => replaceAdvice(addresses, "standIn", run),
+    {
+      cause: "ignoredUpdate",
+      read: (update) => closing.read(update),
+      explain: (addresses) => replaceAdvice(addresses, "standIn", run),
+    },
+    run,
   );
   if (error !== undefined) diags.add(error);
 }
@@ -45,7 +49,6 @@ export function withReplaceAdvice(
   return { ...findings, diagnostics: findings.diagnostics.map((each) => (each === last ? { ...each, note } : each)) };
 }
 
-function replaceAdvice(addresses: readonly string[], cause: keyof typeof causes, { context }: ApplyRun): string {
-  const options = addresses.map((address) => `-replace=${shellWord(address)}`).join(" ");
-  return `${causes[cause]} To get the replacement, which destroys the present object, run:\n\n  ${commandFor(context.dialect.target)} apply ${options}`;
+function replaceAdvice(addresses: readonly string[], cause: keyof typeof causes, run: ApplyRun): string {
+  return `${causes[cause]} To get the replacement, which destroys the present object, run:\n\n  ${replaceCommand(addresses, run)}`;
 }

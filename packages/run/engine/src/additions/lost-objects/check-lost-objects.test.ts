@@ -94,7 +94,7 @@ describe("an apply that replaces a parent", () => {
     ["fails if the next round reads nothing", deferred, { request: { ...round, refresh: false } }, "error"],
     ["fails if the next round reads little", deferred, { request: { ...round, minimalRefresh: true } }, "error"],
     ["fails if a failure ends the rounds", deferred, { request: round, failing: ["update site"] }, "error"],
-  ])("%s, and leaves the state alone", async ([, more, options, severity]) => {
+  ])("%s, and keeps the object in the state", async ([, more, options, severity]) => {
     const { messages, state } = await edit(db + grant + more, options);
     expect(messages).toContain(`${severity}: Objects were lost with a replaced object`);
     expect(formatState(state)).toContain("svc_item.grant {");
@@ -142,6 +142,11 @@ describe("an apply that replaces a parent", () => {
       To make them as declared, apply again with the same variables:
 
         landform apply
+
+      Every apply fails until a read shows each object as declared. To accept one as it is instead, run:
+
+        landform state recover -discard 'svc_item.grant'
+        landform state recover -discard 'svc_item.group'
 
       If this happens with every replacement, see "Objects that vanish with a replaced parent" in the guide docs/guides/protecting-resources.md."
     `);

@@ -1,15 +1,14 @@
 // Grants, policies and attachments vanish with their parent. If it is replaced under the same name, no plan shows that.
 
 import { getAttribute } from "@landform/cty";
-import { memoize } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
-import type { ConfigVertex, ProviderVertex } from "../../graph/vertex.js";
+import type { ConfigVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
-import { configureProvider } from "../../walk/configure-provider.js";
-import { recordValue } from "../../walk/walk.js";
 import type { ClosingRead } from "../common/closing-read.js";
 import { isEmpty, plainData } from "../common/fields.js";
 import { type Damage, isDamage } from "../common/find-damage.js";
+import { listUnconfirmed } from "../common/list-unconfirmed.js";
+import { providerStarter } from "../common/start-provider.js";
 import { Children, isKept } from "./children.js";
 import { findReplacements } from "./find-replacements.js";
 import { hasReadAll, type LostObject } from "./report-lost-objects.js";
@@ -17,7 +16,7 @@ import { hasReadAll, type LostObject } from "./report-lost-objects.js";
 type Change = ResourceInstanceChange;
 
 /**
- * Keep the providers running that the check may need, and return the check, to be called after the walk. It only reads.
+ * Keep the providers running that the check may need, and return the check, to be called after the walk. It lists what it finds in the state.
  * Undefined if nothing can be lost.
  */
 export function prepareLostObjectsCheck(
@@ -44,19 +43,18 @@ async function findLostObjects(
   run: ApplyRun,
   hasFailed: boolean,
 ): Promise<readonly LostObject[]> {
-  // The walk has not started a provider without changes. After a failure, the values of its settings may be missing.
-  const start = memoize(async (provider: ProviderVertex): Promise<void> => {
-    if (hasFailed) return;
-    const { effects } = await run.providerFunctions.settle(() => configureProvider(provider, run));
-    for (const effect of effects) recordValue(effect, run);
-  });
+  const start = providerStarter(run);
   const seen = new Set<Change>();
   const check = async ([change, parent]: readonly [Change, Change]): Promise<readonly LostObject[]> => {
     const [resource, provider] = [children.blocks.blockOf(change), children.providerOf(change)];
     if (resource === undefined || provider === undefined || seen.has(change)) return [];
     seen.add(change);
-    const damage = await closing.read({ resource, change, mayBeAsBefore: true }, () => start(provider));
-    return isDamage(damage) && isLoss(damage, run) ? [{ change, parent, damage }] : [];
+    // After a failure, the values of a provider's settings may be missing.
+    const prepare = hasFailed ? undefined : () => start(provider);
+    const damage = await closing.read({ resource, change, mayBeAsBefore: true }, prepare);
+    if (!isDamage(damage) || !isLoss(damage, run)) return [];
+    listUnconfirmed(change.address, "replacedParent", damage, run);
+    return [{ change, parent, damage }];
   };
   const lost: LostObject[][] = [];
   for (let parents = replaced; parents.length > 0;) {

@@ -4,6 +4,7 @@ import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { type Damage, formatDamage } from "../common/find-damage.js";
+import { acceptAdvice } from "../common/list-unconfirmed.js";
 
 export interface LostObject {
   readonly change: ResourceInstanceChange;
@@ -40,7 +41,7 @@ export function reportLostObjects(
     ).join("\n"),
     isRestoredNext
       ? "The next round plans to make them as declared."
-      : `To make them as declared, apply again with the same variables:\n\n  ${command}`,
+      : `To make them as declared, apply again with the same variables${hasReadAll(run) ? "" : ", and with a full refresh"}:\n\n  ${command}\n\n${acceptAdvice(addresses, run)}`,
     'If this happens with every replacement, see "Objects that vanish with a replaced parent" in the guide docs/guides/protecting-resources.md.',
   ].join("\n\n");
   const isAnyGone = lost.some(({ damage }) => damage.kind === "gone");

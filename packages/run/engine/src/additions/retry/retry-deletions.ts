@@ -66,8 +66,8 @@ async function retry(
   const advice = `A deletion failed, and was tried again after this update, which it may have undone. To repeat the update, run:\n\n  ${commandFor(run.context.dialect.target)} apply`;
   const error = await checkUpdates(
     updates,
-    (update) => findDamage(update, run),
-    () => advice,
+    { cause: "undoneUpdate", read: (update) => findDamage(update, run), explain: () => advice },
+    run,
   );
   if (error === undefined) return;
   diags.addAll([error, ...attempts.flatMap(({ vertex, first }) => (walks.hasFailed(vertex) ? [] : first))]);

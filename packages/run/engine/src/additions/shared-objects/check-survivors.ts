@@ -9,6 +9,7 @@ import type { Effect } from "../../resource/findings.js";
 import type { ApplyRun, DestroyedObject } from "../../walk/apply/apply-run.js";
 import type { Executor } from "../../walk/apply/apply-vertex.js";
 import { dataOfValue, isEmpty, parseObject } from "../common/fields.js";
+import { acceptAdvice, listUnconfirmed } from "../common/list-unconfirmed.js";
 import { readRemote } from "../common/read-remote.js";
 import { currentTraits, type Suspect, suspectsOf } from "./find-suspects.js";
 import { requiredArgumentsOf } from "./provider-facts.js";
@@ -109,6 +110,9 @@ async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): P
   if (isRemoved) {
     run.record(loss.removal);
     run.tally.lose(name);
+  } else {
+    const damage = loss.kind === "gone" ? loss : ({ kind: "differs", names: [loss.argument] } as const);
+    listUnconfirmed(suspect.address, "sharedObject", damage, run);
   }
   const finding = loss.kind === "gone" ? "no longer exists" : `has lost its "${loss.argument}"`;
   const repair = isRemoved
@@ -118,7 +122,8 @@ async function check(suspect: Suspect, cause: DestroyedObject, run: ApplyRun): P
     causeName === name
       ? " To prevent this, give each replacement a new name, or turn off create_before_destroy here and in what depends on it."
       : "";
-  const detail = `${name} ${finding} after ${destroyed} was destroyed, so the two were probably one remote object. ${repair}${advice}`;
+  const acceptance = isRemoved ? "" : `\n\n${acceptAdvice([name], run)}`;
+  const detail = `${name} ${finding} after ${destroyed} was destroyed, so the two were probably one remote object. ${repair}${advice}${acceptance}`;
   const report = onlyWarns ? warningAt : errorAt;
   return [{ ...report(undefined, "Deletion removed an object that is still declared", detail), address: name }];
 }

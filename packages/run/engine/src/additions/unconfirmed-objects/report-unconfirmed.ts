@@ -1,0 +1,70 @@
+import { abridge, type Diagnostic, type LossReport } from "@landform/diagnostics";
+import { commandFor } from "@landform/dialect";
+import { formatObject, type ResourceInstanceChange } from "@landform/plan";
+import type { Unconfirmed } from "@landform/state";
+import { errorAt, warningAt } from "../../diagnostics.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { type Damage, formatDamage } from "../common/find-damage.js";
+import { acceptAdvice, listUnconfirmed, replaceCommand } from "../common/list-unconfirmed.js";
+
+export interface UnconfirmedObject {
+  readonly change: ResourceInstanceChange;
+  readonly record: Unconfirmed;
+  readonly reading: Damage | { readonly kind: "unread" };
+}
+
+type Cause = Unconfirmed["cause"];
+
+const mostLines = 50;
+
+/** Bring the records up to date, and return a diagnostic for each cause. It has the summary of the first finding. */
+export function reportUnconfirmed(objects: readonly UnconfirmedObject[], run: ApplyRun): readonly Diagnostic[] {
+  for (const object of objects)
+    if (object.reading.kind !== "unread") listUnconfirmed(object.change.address, causeOf(object), object.reading, run);
+  return Array.from(Map.groupBy(objects, causeOf), ([cause, group]) => report(cause, group, run));
+}
+
+/** If an update has not repaired the object, another update will not either. */
+function causeOf({ change, record, reading }: UnconfirmedObject): Cause {
+  return reading.kind === "differs" && change.change.action === "update" ? "ignoredUpdate" : record.cause;
+}
+
+function report(cause: Cause, objects: readonly UnconfirmedObject[], run: ApplyRun): LossReport {
+  const addresses = objects.map(({ change }) => formatObject(change));
+  const detail = [
+    "An earlier apply found these objects wrong, and no read has confirmed them since:",
+    abridge(
+      objects.map((object) => formatLine(object, run)),
+      mostLines,
+    ).join("\n"),
+    repairAdvice(cause, objects, run),
+    acceptAdvice(addresses, run),
+  ].join("\n\n");
+  const diagnosticAt = run.plan.exact === true ? warningAt : errorAt;
+  const kind = cause === "ignoredUpdate" || cause === "undoneUpdate" ? "ineffective-update" : "lost-objects";
+  return { ...diagnosticAt(undefined, summaryOf(cause, objects), detail), extra: { kind, addresses } };
+}
+
+function summaryOf(cause: Cause, objects: readonly UnconfirmedObject[]): string {
+  if (cause === "sharedObject") return "Deletion removed an object that is still declared";
+  if (cause !== "replacedParent") return "Update did not take effect";
+  const isAnyGone = objects.some(({ record, reading }) => reading.kind === "gone" || record.attributes.length === 0);
+  return isAnyGone ? "Objects were lost with a replaced object" : "Objects differ after a replacement";
+}
+
+function formatLine({ change, reading }: UnconfirmedObject, run: ApplyRun): string {
+  const address = formatObject(change);
+  if (reading.kind !== "unread") return formatDamage(address, reading);
+  return `  ${address}: ${run.isStopping() ? "the apply was stopped" : "its provider could not check it"}`;
+}
+
+/** Only an object that this apply has seen to differ is worth a replacement. */
+function repairAdvice(cause: Cause, objects: readonly UnconfirmedObject[], run: ApplyRun): string {
+  const differing = objects
+    .filter(({ reading }) => reading.kind === "differs")
+    .map(({ change }) => formatObject(change));
+  if (cause === "ignoredUpdate" && differing.length > 0)
+    return `An update does not change these values. Declare those that the object has, or replace it, which destroys the present object:\n\n  ${replaceCommand(differing, run)}`;
+  const command = `${commandFor(run.context.dialect.target)} apply${run.plan.deferred.length > 0 ? " -rounds" : ""}`;
+  return `To make them as declared, apply again with the same variables, and with a full refresh:\n\n  ${command}`;
+}

@@ -1,0 +1,24 @@
+import { abridge, type Diagnostic } from "@landform/diagnostics";
+import { formatObject, type Plan, unconfirmedChanges } from "@landform/plan";
+import { unconfirmedObjects } from "@landform/state";
+import { warningAt } from "../../diagnostics.js";
+
+const mostLines = 50;
+
+/** Name the objects that an earlier apply found wrong. A plan may show no change for them. */
+export function unconfirmedWarning(plan: Plan): Diagnostic {
+  const covered = new Set(unconfirmedChanges(plan).map(formatObject));
+  const lines = Array.from(unconfirmedObjects(plan.previousRunState), ([address, { attributes }]) => {
+    const finding = attributes.length === 0 ? "was gone" : `differed in ${attributes.join(", ")}`;
+    return `  ${address}: ${finding}`;
+  });
+  const outcome = plan.exact === true ? "warns" : "fails";
+  const detail = [
+    "An earlier apply found these objects wrong:",
+    abridge(lines, mostLines).join("\n"),
+    covered.size === 0
+      ? "This plan does not check them. An apply that includes them does."
+      : `An apply that keeps them reads them last, and ${outcome} unless they are as declared.`,
+  ].join("\n\n");
+  return { ...warningAt(undefined, "Objects are unconfirmed", detail), extra: { kind: "unconfirmedObjects" } };
+}
