@@ -11,19 +11,22 @@ export function addAdvisedRule(world, apply) {
 }
 
 /**
- * Look in the cloud for each object that a killed run may have created. Import it if it is there, and discard its entry otherwise.
+ * Look in the cloud for each object that a killed run may have created, and take the step that the error gives for the finding.
  * Resolves to the results of those commands.
  */
 export async function settleCreates(world, apply) {
   const results = [];
-  for (const address of possiblyCreated(apply)) {
-    const stored = world.state.resources.flatMap(({ instances }) => instances.map(({ attributes }) => attributes));
-    const isUntracked = (object) => !stored.some(({ id, owner }) => id === object.id && owner === object.owner);
-    const [owner] = ownersIn(address);
-    const found = world.cloud.objects.find((object) => object.owner === owner && isUntracked(object));
-    results.push(
-      await world.landform(found ? ["import", address, found.id] : ["state", "recover", "-discard", address]),
-    );
-  }
+  for (const address of possiblyCreated(apply)) results.push(await settleCreate(world, address, apply.output));
   return results;
+}
+
+function settleCreate({ cloud, state, landform }, address, output) {
+  const stored = state.resources.flatMap(({ instances }) => instances.map(({ attributes }) => attributes));
+  const isTracked = (object) => stored.some(({ id, owner }) => id === object.id && owner === object.owner);
+  const found = cloud.objects.find((object) => object.owner === ownersIn(address)[0] && !isTracked(object));
+  if (found && output.includes(`-adopt '${address}'`)) return landform(["state", "recover", "-adopt", address]);
+  if (found && output.includes(`import '${address}' ID`)) return landform(["import", address, found.id]);
+  // The state has the old object of a replacement, so the advice is to delete the new one by hand.
+  if (found) cloud.delete(found.kind, found);
+  return landform(["state", "recover", "-discard", address]);
 }
