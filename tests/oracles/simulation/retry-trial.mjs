@@ -46,7 +46,12 @@ export class RetryTrial {
     const end = world.snapshot();
     const comparison = await this.#compareWithRelease(attempts, applies.at(-1));
     world.restore(end);
-    const texts = [...applies.flatMap((apply) => this.#hiddenFaults(apply)), ...comparison.losses, ...advised.faults];
+    const remark = comparison.ending === undefined ? "" : ` (the release: ${comparison.ending})`;
+    const texts = [
+      ...applies.flatMap((apply) => this.#hiddenFaults(apply)),
+      ...comparison.losses,
+      ...advised.faults.map((text) => text + remark),
+    ];
     if (applies.at(-1).exitCode !== 0) world.log(`# Keeps failing: ${applies.at(-1).error}`);
     const counts = {
       commits: 1,
@@ -131,7 +136,7 @@ export class RetryTrial {
     return apply.exitCode === 0 ? hidden.map(({ text }) => `exit code 0: ${text}`) : [];
   }
 
-  /** The `losses` that break the second promise, and the `counts` of refusals. */
+  /** The `losses` that break the second promise, the `counts` of refusals, and the release's `ending`. */
   async #compareWithRelease(attempts, last) {
     const { world, release, commit } = this;
     const destroyed = attempts[0].before.filter((old) => !keeps(last, old));
@@ -157,6 +162,7 @@ export class RetryTrial {
     const controlEnd = suspects.length > 0 ? await this.#runControl() : undefined;
     return {
       counts,
+      ending: oldEnd.error ?? faultsInCloud(oldEnd, commit.graph)[0]?.text ?? "ends well",
       losses: suspects.filter((each) => keeps(controlEnd, each)).map(({ serial }) => `destroyed: ${serial}`),
     };
   }

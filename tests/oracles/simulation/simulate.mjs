@@ -18,6 +18,7 @@
 //   --terraform      Terraform is the control of the default apply.
 //   --spelling=NAME  How the providers spell names: name, identifier, arn or number. Seeds above 10000 choose for themselves.
 //   --way=NAME       Only the histories that are applied in this way: direct, rounds or all. It can be repeated.
+//   --minutes=N      Begins no history after this time.
 //   --shrink         Prints the smallest form of each history that has a fault.
 //   --verbose        Prints the code, every command with its output, and the calls that write.
 // Needs a build, and for --exact and --terraform, Terraform 1.11 or newer. LANDFORM names the `bin/landform` of another build, and
@@ -43,6 +44,7 @@ const { values: options, positionals } = parseArgs({
     terraform: { type: "boolean" },
     spelling: { type: "string" },
     way: { type: "string", multiple: true },
+    minutes: { type: "string" },
     shrink: { type: "boolean" },
     verbose: { type: "boolean" },
   },
@@ -55,6 +57,8 @@ const seeds = (positionals.length > 0 ? positionals : ["10001-10200"]).flatMap((
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 
+const deadline = performance.now() + Number(options.minutes ?? Infinity) * 60_000;
+if (Number.isNaN(deadline)) throw new Error("--minutes needs a number.");
 if (options.retry && options.exact) throw new Error("--retry judges the default apply, so it excludes --exact.");
 if (options.release !== undefined && !options.retry) throw new Error("--release needs --retry.");
 
@@ -67,6 +71,10 @@ const totals = { applies: 0, failed: 0, writes: 0 };
 const retryCounts = {};
 try {
   for (const seed of seeds) {
+    if (performance.now() > deadline) {
+      console.log(`The time is up. The next seed is ${seed}.`);
+      break;
+    }
     const history = varyHistory(generateHistory(seed), options.spelling);
     if (options.way && !options.way.includes(history.way)) continue;
     const result = await play(history, printFaults);
