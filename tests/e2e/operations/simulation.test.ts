@@ -58,6 +58,14 @@ const exactSeeds = {
   "a deletion removes an object that is still declared": 10_018,
 };
 
+/** Histories in which release 0.11.0 ends a retry with exit code 0 and a wrong cloud, and one that is listed as an exception. */
+const retrySeeds = {
+  "an ignored update is retried, in rounds": 92_001,
+  "an ignored update is retried": 92_002,
+  "a killed create has made its object, with -all": 92_009,
+  "the advice cannot help a commit that fails anyway": 92_021,
+};
+
 async function simulate(...args) {
   const running = promisify(execFile)(process.execPath, [script, ...args.map(String)]);
   const { stdout, stderr } = await running.catch((failure) => failure);
@@ -69,6 +77,11 @@ it("keeps the default's promise in seeded histories", { timeout: 900_000 }, asyn
   // 80414 and 81736 are "staged" for another reason: the cloud ignores an update.
   expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 3 named, 2 staged, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
+});
+
+it("hides no fault in a retry, and gives advice that works", { timeout: 600_000 }, async () => {
+  const output = await simulate("--retry", ...Object.values(retrySeeds));
+  expect(output).toMatch(/^4 histories: 3 kept, 1 listed, 0 broken\.$/m);
 });
 
 it("makes Terraform's writes in its order with exact = true", { timeout: 600_000 }, async ({ skip }) => {
