@@ -70,6 +70,8 @@ check_installation() {
 }
 
 check_upgrade() {
+  # A root worker of 0.11.0 cannot start beside a separate /tmp. The next boot mounts it again.
+  umount /tmp && mounts >/run/mounts || fail "unmounting /tmp"
   install -d /opt/landform_old_linux_amd64 && cp -r /srv/systemd /opt/landform_old_linux_amd64/
   install_release
   start_run waiting false "$confined" >/srv/waiting-run
