@@ -2,6 +2,18 @@
 
 /** @type {Record<number, { fault: RegExp, reason: string }>} */
 export const retryExceptions = {
+  91010: {
+    fault: /^advice fails: the cloud has ignored the update of addedv2\[/,
+    reason: "The cloud also ignores an ordinary update of another block, which no apply reads back.",
+  },
+  91030: {
+    fault: /^advice fails: The cloud says: The name \d+ already exists/,
+    reason: "The advised -replace omits the kept suffix, so a successor that is created first finds its name taken.",
+  },
+  91052: {
+    fault: /^advice fails: the cloud has ignored the update of n1\b/,
+    reason: "The cloud also ignores an update that no apply has reported.",
+  },
   92021: {
     fault: /^advice fails: The cloud says: The name \d+ already exists/,
     reason: "A block was renamed without `moved`, and its name was taken before the kill too.",
