@@ -16,6 +16,7 @@ follow_guide() {
 mounts() { cut -d ' ' -f 1,5 /proc/1/mountinfo; }
 expect_mounts() { expect "the mounts are unchanged $1" "$(mounts | diff /run/mounts -)" ""; }
 is_ready() {
+  [ "$(systemctl show --value -p NRestarts landform-worker)" = 0 ] || fail "the worker has failed: $(mounts | xargs)"
   local invocation=$(systemctl show --value -p InvocationID landform-worker)
   journalctl -q "_SYSTEMD_INVOCATION_ID=$invocation" | grep -q 'is ready' && web -f "$url/readyz" >/dev/null 2>&1
 }
@@ -70,8 +71,8 @@ check_installation() {
 }
 
 check_upgrade() {
-  # A root worker of 0.11.0 cannot start beside a separate /tmp. The next boot mounts it again.
-  umount /tmp && mounts >/run/mounts || fail "unmounting /tmp"
+  # A root worker of 0.11.0 cannot start beside a separate /tmp.
+  sed -i '/^tmp /d' /etc/fstab && systemctl daemon-reload && umount /tmp && mounts >/run/mounts || fail "unmounting /tmp"
   install -d /opt/landform_old_linux_amd64 && cp -r /srv/systemd /opt/landform_old_linux_amd64/
   install_release
   start_run waiting false "$confined" >/srv/waiting-run
