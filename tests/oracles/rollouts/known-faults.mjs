@@ -6,8 +6,24 @@ const sharedCheck = {
     "Each member's check sees the whole cluster, so it also fails for the sound member of a wave of two. The revert changes both together, which the rule allows.",
 };
 
+const sharedCheckAfterLoss = {
+  fault: "a sound member goes down beside a dead one",
+  reason:
+    "All nodes are rebuilt, one is sick, and each member's check sees the whole cluster. All checks fail alike, so the repair starts with a sound member.",
+};
+
 /** @type {readonly { seed: number, retries: number, fault: string, reason: string }[]} */
 export const knownFaults = [
   { seed: 42, retries: 0, ...sharedCheck },
   { seed: 42, retries: 2, ...sharedCheck },
+  { seed: 9031, retries: 2, ...sharedCheckAfterLoss },
+  { seed: 9065, retries: 2, ...sharedCheck },
+  { seed: 9124, retries: 2, ...sharedCheckAfterLoss },
+  {
+    seed: 9149,
+    retries: 2,
+    fault: "the apply succeeds with a fault that an earlier one has reported",
+    reason: "The apply repairs the member, which then dies unseen. The oracle takes that death for the reported fault.",
+  },
+  { seed: 9155, retries: 2, ...sharedCheck },
 ];
