@@ -105,6 +105,21 @@ describe.skipIf(!havePostgres)("the upgrade of old rows (needs PostgreSQL)", () 
     expect(logged.join("\n")).not.toContain("damaged");
   });
 
+  it("drops the failed checks that were only records of a rollout", async () => {
+    const { open, rows } = await oldDatabase("drifted", "rolling");
+    const messages = ['Rollout record {"version":1,"kind":"begun"}'];
+    const objects = [{ object_addr: "x.a", status: "error", failure_messages: messages }];
+    const results = [{ object_kind: "resource", config_addr: "x.a", status: "error", objects }];
+    const sealed = await keyring.seal("state sv-rolling", JSON.stringify({ check_results: results }));
+    await rows(`UPDATE workspaces SET read_workspaces = '{}', failed_checks = '{x.a}';
+      UPDATE state_versions SET content = '\\x${sealed.toString("hex")}', secret_spans = '{}' WHERE id = 'sv-rolling'`);
+    await open();
+    expect(await rows("SELECT name, failed_checks FROM workspaces ORDER BY name")).toEqual([
+      { name: "drifted", failed_checks: ["x.a"] },
+      { name: "rolling", failed_checks: [] },
+    ]);
+  });
+
   it("skips nothing because a key is missing", async () => {
     const { open, values } = await oldDatabase("a");
     await expect(open("b".repeat(64))).rejects.toThrow("LANDFORM_SERVER_KEYS lacks");

@@ -1,4 +1,5 @@
 import { messageOf } from "@landform/diagnostics";
+import { sql } from "kysely";
 import { writerExcerptOf } from "landform/internal";
 import pg from "pg";
 import { digestArchive } from "../archive/digest-archive.js";
@@ -33,7 +34,7 @@ export async function backfill(store: Store, log: Log): Promise<void> {
   const { query } = store;
   if (!(await query.selectFrom("settings").select("name").where("name", "=", request).executeTakeFirst())) return;
   // The summaries say which workspaces' secrets another one may have read, so they come first.
-  for (const step of [summaries(store), writerExcerpts(store), filesDigests(store), secrets(store)]) {
+  for (const step of [summaries, failedChecks, writerExcerpts, filesDigests, secrets].map((create) => create(store))) {
     const rows = await step.findRows();
     if (rows.length > 0) log(`${step.title}: ${rows.length}`);
     for (const { id } of rows) {
@@ -50,38 +51,46 @@ export async function backfill(store: Store, log: Log): Promise<void> {
 function summaries(store: Store): Step {
   return {
     title: "Summarizing the states of workspaces",
-    findRows: () =>
-      store.query
-        .selectFrom("workspaces")
-        .innerJoin("stateVersions", "stateVersions.id", "workspaces.stateVersionId")
-        .select("stateVersions.id")
-        .where("readWorkspaces", "is", null)
-        .execute(),
+    findRows: () => currentStates(store).where("readWorkspaces", "is", null).execute(),
+    fill: async (id) => storeSummary(store, id, await readState(store, id)),
+  };
+}
+
+/** Release 0.11 counted the records of a rollout as failed checks. Other workspaces keep what a drift check has found. */
+function failedChecks(store: Store): Step {
+  return {
+    title: "Reviewing the failed checks of workspaces",
+    findRows: () => currentStates(store).where(sql<boolean>`cardinality(failed_checks) > 0`).execute(),
     async fill(id) {
       const content = await readState(store, id);
-      const owner = store.query.selectFrom("stateVersions").select("workspaceId").where("id", "=", id);
-      // A process of the previous release may have stored a newer state meanwhile.
-      await store.query
-        .updateTable("workspaces")
-        .set(summarizeState(content && parseJson(content)))
-        .where("id", "=", owner)
-        .where("stateVersionId", "=", id)
-        .execute();
+      if (content?.includes('"Rollout record ')) await storeSummary(store, id, content);
     },
   };
+}
+
+function currentStates({ query }: Store) {
+  return query
+    .selectFrom("workspaces")
+    .innerJoin("stateVersions", "stateVersions.id", "workspaces.stateVersionId")
+    .select("stateVersions.id");
+}
+
+async function storeSummary({ query }: Store, stateId: string, content: Buffer | undefined): Promise<void> {
+  const owner = query.selectFrom("stateVersions").select("workspaceId").where("id", "=", stateId);
+  // A process of the previous release may have stored a newer state meanwhile.
+  await query
+    .updateTable("workspaces")
+    .set(summarizeState(content && parseJson(content)))
+    .where("id", "=", owner)
+    .where("stateVersionId", "=", stateId)
+    .execute();
 }
 
 /** Only the excerpt of a current state is read, and a replaced version never becomes current again. */
 function writerExcerpts(store: Store): Step {
   return {
     title: "Recording the tool of states",
-    findRows: () =>
-      store.query
-        .selectFrom("workspaces")
-        .innerJoin("stateVersions", "stateVersions.id", "workspaces.stateVersionId")
-        .select("stateVersions.id")
-        .where("writerExcerpt", "is", null)
-        .execute(),
+    findRows: () => currentStates(store).where("writerExcerpt", "is", null).execute(),
     async fill(id) {
       const content = await readState(store, id);
       if (content === undefined) return;
