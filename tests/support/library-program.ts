@@ -17,7 +17,7 @@ export function librarySandbox(files: Readonly<Record<string, string>>): Sandbox
 
 /** Run a TypeScript program in the sandbox's directory. Returns the lines that it prints, and throws if it fails. */
 export async function runProgram(box: Sandbox, source: string, env: RunOptions["env"] = {}): Promise<string[]> {
-  box.write({ "program.mjs": transformSync(source, { loader: "ts", target: "node20" }).code });
+  box.write({ "program.mjs": transformSync(source, { loader: "ts", target: "node26" }).code });
   const { code, stdout, stderr } = await box.run(["program.mjs"], { program: process.execPath, env });
   if (code !== 0 || stderr !== "") throw new Error(`The program ended with ${code}:\n${stderr}`);
   return stdout.split("\n").filter((line) => line !== "");
