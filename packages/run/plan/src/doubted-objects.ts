@@ -1,5 +1,5 @@
 import { type AbsProviderConfig, formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
-import { isUnconfirmed, type State, WorkingState } from "@landform/state";
+import { type State, WorkingState } from "@landform/state";
 import type { DoubtedObject, Plan } from "./plan.js";
 
 type DoubtingPlan = Pick<Plan, "doubtedObjects" | "priorState" | "previousRunState">;
@@ -31,9 +31,6 @@ export function restoreObjects(working: WorkingState, objects: readonly DoubtedO
     if (resource === undefined || object === undefined) continue;
     const key = instance?.providerKey;
     working.setObject(address, object, { config: resource.provider, ...(key !== undefined && { key }) }, deposedKey);
-    // The record has ended with the removal that this undoes.
-    const record = source.records?.get(formatAbsResourceInstance(address))?.find(isUnconfirmed);
-    if (record !== undefined && deposedKey === undefined) working.setRecord(address, record);
   }
 }
 

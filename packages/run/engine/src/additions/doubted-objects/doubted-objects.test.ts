@@ -1,6 +1,6 @@
 import { isWhollyKnown } from "@landform/cty";
 import { formatCondition } from "@landform/plan";
-import { emptyState } from "@landform/state";
+import { emptyState, unconfirmedObjects } from "@landform/state";
 import { expect, test } from "vitest";
 import { apply } from "../../operations/apply.js";
 import { plan } from "../../operations/plan.js";
@@ -49,7 +49,7 @@ function lostProvider(cloud) {
   };
 }
 
-async function change(before, after, { mode = "normal", between = () => {} } = {}) {
+async function change(before, after, { mode = "normal", between = () => {}, records } = {}) {
   const cloud = new TestCloud();
   const saved = [];
   const run = async (source, priorState, mode) => {
@@ -64,12 +64,13 @@ async function change(before, after, { mode = "normal", between = () => {} } = {
   };
   const first = await run(site(1) + before, emptyState, "normal");
   between(cloud);
-  const { planned, state, diagnostics } = await run(after, first.state, mode);
-  expect(saved.at(-1)).toContain("test_object.network");
+  const { planned, state, diagnostics } = await run(after, { ...first.state, ...(records && { records }) }, mode);
+  expect(saved.at(-1)).toContain("test_object.net");
   return {
     log: cloud.log.filter((line) => !line.startsWith("configure")).join(", "),
     errors: diagnostics.map(({ summary }) => summary),
     network: /test_object\.network .*"id":"(\w+)"/.exec(formatState(state))?.[1],
+    listed: [...unconfirmedObjects(state).keys()],
     conditions: planned.changes.flatMap((each) => formatCondition(each) ?? []),
   };
 }
@@ -115,6 +116,15 @@ test.for([
   ],
 ])("an object that a provider with unknown settings has missed %s", async ([, after, options, expected]) => {
   expect(await change(network(), site(2) + after, options)).toMatchObject({ errors: [], ...expected });
+});
+
+test.for([
+  ["network", network()],
+  ["net", `${network().replace('"network" {', '"net" {')}moved {\nfrom = test_object.network\nto = test_object.net\n}`],
+])("an unconfirmed object that such a provider has missed stays listed as %s", async ([name, source]) => {
+  const records = new Map([["test_object.network", [{ kind: "unconfirmed", cause: "ignoredUpdate", attributes: [] }]]]);
+  const between = (cloud) => cloud.failing.add("update site");
+  expect((await change(network(), site(2) + source, { records, between })).listed).toEqual([`test_object.${name}`]);
 });
 
 test("a refresh keeps the object while the settings are unknown", async () => {

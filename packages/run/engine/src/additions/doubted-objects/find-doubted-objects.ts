@@ -1,6 +1,7 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
 import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { type DoubtedObject, formatObject, type PlanMode, restoreObjects } from "@landform/plan";
+import { isUnconfirmed } from "@landform/state";
 import { warningAt } from "../../diagnostics.js";
 import type { PlanResults } from "../../walk/plan/plan-results.js";
 import { objectsOf } from "../../walk/plan/state-objects.js";
@@ -9,6 +10,11 @@ import type { AddedNotes } from "../common/added-notes.js";
 /** Record the objects that may still exist, and make their creation conditional. */
 export function markDoubtedObjects(results: PlanResults, notes: AddedNotes, mode: PlanMode): void {
   notes.doubtedObjects = findDoubtedObjects(results, notes);
+  // The refresh has ended these records with their objects, which the apply puts back.
+  for (const { address, deposedKey } of notes.doubtedObjects) {
+    const record = results.previousRun.getRecords(address).find(isUnconfirmed);
+    if (record !== undefined && deposedKey === undefined) results.refreshed.setRecord(address, record);
+  }
   const doubted = new Set(notes.doubtedObjects.map(formatObject));
   if (mode !== "normal" || doubted.size === 0) return;
   results.amendChanges((each) =>
