@@ -6,10 +6,6 @@ export const retryExceptions = {
     fault: /^advice fails: the cloud has ignored the update of addedv2\[/,
     reason: "The cloud also ignores an ordinary update of another block, which no apply reads back.",
   },
-  91030: {
-    fault: /^advice fails: The cloud says: The name \d+ already exists/,
-    reason: "The advised -replace omits the kept suffix, so a successor that is created first finds its name taken.",
-  },
   91052: {
     fault: /^advice fails: the cloud has ignored the update of n1\b/,
     reason: "The cloud also ignores an update that no apply has reported.",

@@ -122,7 +122,7 @@ export function createApplyAdditions(
       try {
         const [lost = []] = await Promise.all([
           checkLostObjects?.(closing, diags.hasErrors),
-          checkStandIns(schedule?.standIns ?? [], closing, run, diags),
+          checkStandIns(schedule?.standIns ?? [], configVertices, closing, run, diags),
         ]);
         diags.addAll(reportLostObjects(lost, run, diags.hasErrors));
       } finally {

@@ -2,7 +2,7 @@
 
 import type { AbsResourceInstance } from "@landform/addrs";
 import { abridge } from "@landform/diagnostics";
-import { commandFor, quotedWord, shellWord } from "@landform/dialect";
+import { commandFor, quotedWord } from "@landform/dialect";
 import { isUnconfirmed, type Unconfirmed } from "@landform/state";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 
@@ -29,9 +29,4 @@ export function acceptAdvice(addresses: readonly string[], { plan, context }: Ap
   );
   const outcome = plan.exact === true ? "warns" : "fails";
   return `Every apply ${outcome} until a read shows each object as declared. To accept one as it is instead, run:\n\n  ${commands.join("\n  ")}`;
-}
-
-export function replaceCommand(addresses: readonly string[], { context }: ApplyRun): string {
-  const options = addresses.map((address) => `-replace=${shellWord(address)}`).join(" ");
-  return `${commandFor(context.dialect.target)} apply ${options}`;
 }

@@ -2,29 +2,28 @@
 
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { formatObject, type ResourceInstanceChange } from "@landform/plan";
-import type { ApplyVertex } from "../../graph/vertex.js";
+import type { ApplyVertex, ConfigVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { checkUpdates } from "../common/check-updates.js";
 import type { ClosingRead } from "../common/closing-read.js";
-import { replaceCommand } from "../common/list-unconfirmed.js";
+import { replaceCommand, replaceWithSuffixes } from "../common/replace-advice.js";
 
 /** Report the updates that the provider has accepted and not made. */
 export async function checkStandIns(
   updates: readonly ApplyVertex[],
+  vertices: readonly ConfigVertex[],
   closing: ClosingRead,
   run: ApplyRun,
   diags: DiagnosticSink,
 ): Promise<void> {
-  const error = await checkUpdates(
-    updates,
-    {
-      cause: "ignoredUpdate",
-      read: (update) => closing.read(update),
-      explain: (addresses) => replaceAdvice(addresses, "standIn", run),
-    },
-    run,
-  );
+  const explain = (addresses: readonly string[]): string => {
+    const changes = new Map(updates.map(({ change }) => [formatObject(change), change]));
+    const ignored = addresses.flatMap((address) => changes.get(address) ?? []);
+    return replaceAdvice("standIn", replaceWithSuffixes(ignored, vertices, run));
+  };
+  const read = (update: ApplyVertex) => closing.read(update);
+  const error = await checkUpdates(updates, { cause: "ignoredUpdate", read, explain }, run);
   if (error !== undefined) diags.add(error);
 }
 
@@ -44,11 +43,11 @@ export function withReplaceAdvice(
 ): Findings {
   const last = findings.diagnostics.findLast(({ severity }) => severity === "error");
   if (last === undefined) return findings;
-  const advice = replaceAdvice([...new Set(kept.map(formatObject))], cause, run);
+  const advice = replaceAdvice(cause, `  ${replaceCommand([...new Set(kept.map(formatObject))], run)}`);
   const note = last.note === undefined ? advice : `${last.note}\n\n${advice}`;
   return { ...findings, diagnostics: findings.diagnostics.map((each) => (each === last ? { ...each, note } : each)) };
 }
 
-function replaceAdvice(addresses: readonly string[], cause: keyof typeof causes, run: ApplyRun): string {
-  return `${causes[cause]} To get the replacement, which destroys the present object, run:\n\n  ${replaceCommand(addresses, run)}`;
+function replaceAdvice(cause: keyof typeof causes, command: string): string {
+  return `${causes[cause]} To get the replacement, which destroys the present object, run:\n\n${command}`;
 }

@@ -79,6 +79,22 @@ describe("after an ignored update", () => {
   });
 
   test.for([
+    [
+      "includes the kept suffix of a successor that is created first",
+      true,
+      `keepers = ${later("eu")}`,
+      " -replace=test_suffix.s",
+    ],
+    ["leaves the suffix if the old object goes first", false, `keepers = ${later("eu")}`, ""],
+    ["leaves a random value without keepers", true, "", ""],
+  ])("the advised replacement %s", async ([, isCreatedFirst, keepers, more]) => {
+    const lines = ["size = $V", "member = test_suffix.s.id", `lifecycle { create_before_destroy = ${isCreatedFirst} }`];
+    const first = await edit(`${disk(...lines)}resource "test_suffix" "s" { ${keepers} }`);
+    for (const { diagnostics } of [first, await first.again()])
+      expect(diagnostics.at(-1).detail).toContain(`apply -replace=svc_item.disk${more}\n`);
+  });
+
+  test.for([
     ["a replacement that proves needless", { version: 3, source: disk("size = 2") }, [ignored]],
     [
       "a replacement that fails",

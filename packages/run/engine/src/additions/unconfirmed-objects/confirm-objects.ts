@@ -43,7 +43,7 @@ export function prepareConfirmation(
       run.working.endRecords(change.address, isUnconfirmed);
       return [];
     });
-    return reportUnconfirmed((await Promise.all(confirmations)).flat(), run);
+    return reportUnconfirmed((await Promise.all(confirmations)).flat(), vertices, run);
   };
 }
 

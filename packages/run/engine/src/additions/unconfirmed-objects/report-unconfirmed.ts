@@ -3,9 +3,11 @@ import { commandFor } from "@landform/dialect";
 import { formatObject, type ResourceInstanceChange } from "@landform/plan";
 import type { Unconfirmed } from "@landform/state";
 import { errorAt, warningAt } from "../../diagnostics.js";
+import type { ConfigVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { type Damage, formatDamage } from "../common/find-damage.js";
-import { acceptAdvice, listUnconfirmed, replaceCommand } from "../common/list-unconfirmed.js";
+import { acceptAdvice, listUnconfirmed } from "../common/list-unconfirmed.js";
+import { replaceWithSuffixes } from "../common/replace-advice.js";
 
 export interface UnconfirmedObject {
   readonly change: ResourceInstanceChange;
@@ -18,10 +20,14 @@ type Cause = Unconfirmed["cause"];
 const mostLines = 50;
 
 /** Bring the records up to date, and return a diagnostic for each cause. It has the summary of the first finding. */
-export function reportUnconfirmed(objects: readonly UnconfirmedObject[], run: ApplyRun): readonly Diagnostic[] {
+export function reportUnconfirmed(
+  objects: readonly UnconfirmedObject[],
+  vertices: readonly ConfigVertex[],
+  run: ApplyRun,
+): readonly Diagnostic[] {
   for (const object of objects)
     if (object.reading.kind !== "unread") listUnconfirmed(object.change.address, causeOf(object), object.reading, run);
-  return Array.from(Map.groupBy(objects, causeOf), ([cause, group]) => report(cause, group, run));
+  return Array.from(Map.groupBy(objects, causeOf), ([cause, group]) => report(cause, group, vertices, run));
 }
 
 /** If an update has not repaired the object, another update will not either. */
@@ -29,7 +35,12 @@ function causeOf({ change, record, reading }: UnconfirmedObject): Cause {
   return reading.kind === "differs" && change.change.action === "update" ? "ignoredUpdate" : record.cause;
 }
 
-function report(cause: Cause, objects: readonly UnconfirmedObject[], run: ApplyRun): LossReport {
+function report(
+  cause: Cause,
+  objects: readonly UnconfirmedObject[],
+  vertices: readonly ConfigVertex[],
+  run: ApplyRun,
+): LossReport {
   const addresses = objects.map(({ change }) => formatObject(change));
   const detail = [
     "An earlier apply found these objects wrong, and no read has confirmed them since:",
@@ -37,7 +48,7 @@ function report(cause: Cause, objects: readonly UnconfirmedObject[], run: ApplyR
       objects.map((object) => formatLine(object, run)),
       mostLines,
     ).join("\n"),
-    repairAdvice(cause, objects, run),
+    repairAdvice(cause, objects, vertices, run),
     acceptAdvice(addresses, run),
   ].join("\n\n");
   const diagnosticAt = run.plan.exact === true ? warningAt : errorAt;
@@ -59,12 +70,15 @@ function formatLine({ change, reading }: UnconfirmedObject, run: ApplyRun): stri
 }
 
 /** Only an object that this apply has seen to differ is worth a replacement. */
-function repairAdvice(cause: Cause, objects: readonly UnconfirmedObject[], run: ApplyRun): string {
-  const differing = objects
-    .filter(({ reading }) => reading.kind === "differs")
-    .map(({ change }) => formatObject(change));
+function repairAdvice(
+  cause: Cause,
+  objects: readonly UnconfirmedObject[],
+  vertices: readonly ConfigVertex[],
+  run: ApplyRun,
+): string {
+  const differing = objects.filter(({ reading }) => reading.kind === "differs").map(({ change }) => change);
   if (cause === "ignoredUpdate" && differing.length > 0)
-    return `An update does not change these values. Declare those that the object has, or replace it, which destroys the present object:\n\n  ${replaceCommand(differing, run)}`;
+    return `An update does not change these values. Declare those that the object has, or replace it, which destroys the present object:\n\n${replaceWithSuffixes(differing, vertices, run)}`;
   const command = `${commandFor(run.context.dialect.target)} apply${run.plan.deferred.length > 0 ? " -rounds" : ""}`;
   return `To make them as declared, apply again with the same variables, and with a full refresh:\n\n  ${command}`;
 }

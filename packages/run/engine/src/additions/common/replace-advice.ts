@@ -1,0 +1,51 @@
+// The command that replaces objects which an update could not change.
+
+import { formatConfigResource } from "@landform/addrs";
+import { attributeStep } from "@landform/cty";
+import { commandFor, shellWord } from "@landform/dialect";
+import { formatObject, type ResourceInstanceChange } from "@landform/plan";
+import type { ConfigVertex } from "../../graph/vertex.js";
+import { valueAt } from "../../resource/value-at.js";
+import type { ApplyRun } from "../../walk/apply/apply-run.js";
+import { blockNameOf, blocksIn, ChangedBlocks } from "./changed-blocks.js";
+import { unmarked } from "./object-names.js";
+
+type Change = ResourceInstanceChange;
+
+export function replaceCommand(addresses: readonly string[], { context }: ApplyRun): string {
+  const options = addresses.map((address) => `-replace=${shellWord(address)}`).join(" ");
+  return `${commandFor(context.dialect.target)} apply ${options}`;
+}
+
+/** The indented command for `changes`. A successor that is created first needs a new name, so its random values go too. */
+export function replaceWithSuffixes(
+  changes: readonly Change[],
+  vertices: readonly ConfigVertex[],
+  run: ApplyRun,
+): string {
+  const { plan, context, schemas, facts, working } = run;
+  const { config, dialect } = context;
+  const blocks = new ChangedBlocks(plan.changes, vertices, { config, dialect, schemas, facts });
+  const createdFirst = changes.filter(({ address }) => working.getObject(address)?.createBeforeDestroy === true);
+  const suffixes = createdFirst.flatMap((change) => objectsReadBy(change, blocks, run)).filter(hasKeepers);
+  const command = `  ${replaceCommand([...new Set([...changes, ...suffixes].map(formatObject))], run)}`;
+  if (suffixes.length === 0) return command;
+  return `${command}\n\nThis also renews the random values that a successor needs for a free name. Check the plan for other objects that use them.`;
+}
+
+/** Of each block that `change` reads, the instance with the same keys, or else the only one. */
+function objectsReadBy(change: Change, blocks: ChangedBlocks, { plan }: ApplyRun): readonly Change[] {
+  return blocksIn(blocks.allSourcesOf(change)).flatMap(({ address }) => {
+    const block = formatConfigResource(address);
+    const counterpart = blocks.counterpartOf(change, block);
+    if (counterpart !== undefined) return [counterpart];
+    const instances = plan.changes.filter((each) => blockNameOf(each) === block);
+    return instances.length === 1 ? instances : [];
+  });
+}
+
+/** A random value without `keepers` is meant to stay. */
+function hasKeepers({ change }: Change): boolean {
+  const keepers = valueAt(unmarked(change.after), [attributeStep("keepers")]);
+  return keepers !== undefined && keepers.kind !== "null";
+}
