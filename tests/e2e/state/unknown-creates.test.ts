@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { open } from "../../../packages/apps/landform/src/index.js";
+import { cleanEnvironment, sandbox } from "../../support/sandbox.js";
 
 const apply = ["apply", "-auto-approve", "-no-color"];
 const refusal = "Objects may already exist";
@@ -53,9 +54,29 @@ describe("a create that was under way in a killed run", () => {
     ["a moved block", `${block("z")}moved {\n from = terraform_data.a\n to = terraform_data.z\n}`, "terraform_data.z"],
     ["a new count", block("a", "count = 1"), "terraform_data.a[0]"],
   ])("is refused under the address that %s gives it", async (_, code, address) => {
-    const { stderr } = await afterKill({ "main.tf": code }).box.run(apply);
+    const { box, recorded } = afterKill({ "main.tf": code });
+    const { stderr } = await box.run(apply);
     expect(stderr).toContain(`import '${address}' ID`);
     expect(stderr).toContain("-discard 'terraform_data.a'");
+    await box.run(["import", address, "i-1"]);
+    expect([(await box.run(apply)).code, recorded()]).toEqual([0, ["terraform_data.b"]]);
+  });
+
+  it("ends with a yes under a new address", async () => {
+    const { box, recorded } = afterKill({ "main.tf": block("a", "count = 1") });
+    expect([(await box.run(["apply"], { input: "yes\n" })).code, recorded()]).toEqual([0, ["terraform_data.b"]]);
+  });
+
+  it("is refused by the library, until it is discarded or allowed", async () => {
+    const { box, recorded } = afterKill();
+    const project = await open({ directory: box.directory, env: cleanEnvironment() });
+    await expect(project.apply(await project.plan())).rejects.toThrow(refusal);
+    expect(await project.state.discardAt("terraform_data.a")).toEqual(["terraform_data.a"]);
+    const plan = await project.plan();
+    await expect(project.apply(plan)).rejects.toThrow(refusal);
+    expect(recorded()).toEqual(["terraform_data.b"]);
+    expect((await project.apply(plan, { allowUnknownCreates: true })).summary).toMatchObject({ add: 3 });
+    expect(recorded()).toEqual([]);
   });
 
   it("is settled by an import block", async () => {
@@ -68,6 +89,23 @@ describe("a create that was under way in a killed run", () => {
     const { code, stdout } = await box.run(["apply", "-no-color", "-target=terraform_data.a"], { input: "yes\n" });
     expect(stdout).toMatch(/may already exist, .*\n +- terraform_data\.a\n +If you approve/);
     expect([code, recorded()]).toEqual([0, ["terraform_data.b"]]);
+  });
+
+  it("is named without a key that is another root's secret", async () => {
+    const address = 'terraform_data.a["hunter2-hunter2"]';
+    const objects = { [address]: [{ kind: "unknownCreate", action: "create" }] };
+    const { box } = afterKill({
+      "main.tf": `data "terraform_remote_state" "other" {
+        backend = "local"
+        config  = { path = "other.tfstate" }
+      }
+      ${block("a", "for_each = toset([data.terraform_remote_state.other.outputs.token])")}`,
+      "other.tfstate": state({ outputs: { token: { value: "hunter2-hunter2", type: "string", sensitive: true } } }),
+      "terraform.tfstate": state({ landform_records: { version: 1, objects } }),
+    });
+    const { stdout } = await box.run(["apply", "-no-color"], { input: "no\n" });
+    expect(stdout).toMatch(/may already exist, .*\n +- terraform_data\.a\["\(sensitive value 1\)"\]\n/);
+    expect((await box.run(apply)).stderr).toContain(`import 'terraform_data.a["(sensitive value 1)"]'`);
   });
 
   it("is refused with -all, unless a person approves", async () => {

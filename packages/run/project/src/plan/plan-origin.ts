@@ -44,7 +44,7 @@ export interface PlanOrigin {
   readonly hasUsualPaths?: boolean | undefined;
   /** What the environment had built there when the plan ended. */
   readonly builtFiles?: BuiltFiles | undefined;
-  /** The addresses that the plan creates although an interrupted run may have. A saved plan lacks this list. */
+  /** The addresses that the plan creates although an interrupted run may have, without secret keys. A saved plan lacks this list. */
   readonly repeatedCreates?: readonly string[] | undefined;
   /** Why a saved plan can be shown but not applied. */
   readonly problem?: Diagnostic;

@@ -15,12 +15,17 @@ export function repeatedCreates(
     plan.changes.filter(createsObject).map((each) => [formatAbsResourceInstance(each.address), each]),
   );
   return creates.flatMap((create) => {
-    const address = parseAbsResourceInstance(create.address);
-    const candidates = address === undefined ? [] : withImpliedMove(addressAfterMoves(config, address));
-    const plannedAddress = candidates.map((each) => formatAbsResourceInstance(each)).find((each) => changes.has(each));
+    const plannedAddress = possibleAddresses(create.address, config).find((each) => changes.has(each));
     const planned = changes.get(plannedAddress ?? "");
     return planned !== undefined && repeats(planned, create, plan) ? [{ ...create, plannedAddress }] : [];
   });
+}
+
+/** Where the configuration may declare the object of an interrupted create by now. */
+export function possibleAddresses(text: string, config: ModuleNode): readonly string[] {
+  const address = parseAbsResourceInstance(text);
+  const candidates = address === undefined ? [] : withImpliedMove(addressAfterMoves(config, address));
+  return candidates.map((each) => formatAbsResourceInstance(each));
 }
 
 function createsObject({ change }: ResourceInstanceChange): boolean {
