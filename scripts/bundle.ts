@@ -201,7 +201,7 @@ function bundleVendor(
     preserveEntrySignatures: "strict",
     // DBOS has logs and traces of its own, which we leave off.
     external: [...optionalPackages, ...(vendor === "dbos" ? [/^winston/, vendors.opentelemetry] : [])],
-    plugins: [otherBundles, awsHome, rareCurves],
+    plugins: [otherBundles, awsHome, rareCurves, bundledGrpc],
     // These libraries read the names of their classes, to name errors and commands.
     output: { ...commonJs, dir: outdir, chunkFileNames: `vendor.${vendor}.[name].cjs`, keepNames: true },
   });
@@ -354,6 +354,15 @@ const rareCurves: Plugin = {
         map: null,
       };
     },
+  },
+};
+
+/** OpenTelemetry's gRPC exporter loads its client through `createRequire`, which would search `node_modules` at run time. */
+const bundledGrpc: Plugin = {
+  name: "bundled-grpc",
+  transform: {
+    filter: { id: /[/\\]otlp-grpc-exporter-base[/\\]/, code: "__require())" },
+    handler: (code) => ({ code: code.replaceAll("(/* @__PURE__ */ __require())(", "require("), map: null }),
   },
 };
 
