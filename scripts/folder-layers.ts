@@ -64,7 +64,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
   project: {
     order: [
       ["*"],
-      ["inputs", "provisioners"],
+      ["inputs", "marks", "provisioners"],
       ["flags"],
       ["providers", "plain-values.ts", "read-parallelism.ts"],
       ["programs", "backend"],

@@ -1,8 +1,7 @@
-import type { ModuleNode } from "@landform/config";
-import { findUnreadSecrets, type Project, type ProjectPlan } from "@landform/project";
+import { findUnreadSecrets, type Project, type ProjectPlan, readsOtherStates } from "@landform/project";
 import { isReadOnlyMode } from "@landform/system";
 
-/** A root that reads other states conceals their sensitive outputs and keeps its record of them, as it does with `-all`. */
+/** A root that reads other states conceals their sensitive outputs, as it does with `-all`. */
 export async function followingSecrets(project: Project, { always = false } = {}): Promise<Project> {
   if (project.otherStates !== undefined || !(always || mayHaveSecrets(project))) return project;
   const { withCrossRootSecretsMasked } = await import("@landform/multi-root/other-states");
@@ -23,10 +22,5 @@ export async function followingSavedSecrets(project: Project, plan: ProjectPlan)
 
 /** An edit may have removed the last remote state, whose secrets are still in this root's state. */
 function mayHaveSecrets({ env, root }: Project): boolean {
-  return isReadOnlyMode(env) || readsState(root);
-}
-
-function readsState({ module, children }: ModuleNode): boolean {
-  const isReader = ({ type }: { readonly type: string }): boolean => type === "terraform_remote_state";
-  return [...module.dataResources.values()].some(isReader) || [...children.values()].some(readsState);
+  return isReadOnlyMode(env) || readsOtherStates(root);
 }

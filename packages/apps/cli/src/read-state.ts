@@ -1,6 +1,7 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
 import {
   concealedOutputs,
+  concealIfRecordIsLost,
   currentWorkspace,
   findReceivedSecrets,
   findRemoteWorkspace,
@@ -59,7 +60,7 @@ export async function readOutputs(
   if (workspace === undefined) {
     const state = foundState(context, project, opened)?.state;
     if (state === undefined || !conceals) return state?.outputs;
-    return concealedOutputs(state, project, await schemasForCopies(project, state));
+    return concealIfRecordIsLost(concealedOutputs(state, project, await schemasForCopies(project, state)), project);
   }
   const { value, diagnostics } = await (await loadRemoteRuns()).readRemoteOutputs(workspace);
   if (value === undefined) report(context, [...opened.diagnostics, ...diagnostics]);

@@ -51,7 +51,8 @@ const allRoots: SharedOption = {
 };
 
 /** These take `-show-sensitive` in every dialect, because landform hides more than Terraform does. */
-const showingValues = /^(?:plan|apply|destroy|refresh|show|output|state_show|stack_output|console|import)$/;
+const showingValues =
+  /^(?:plan|apply|destroy|refresh|show|output|state_show|state_diff|state_history|stack_output|console|import)$/;
 
 const showSensitive: SharedOption = {
   help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],

@@ -19,10 +19,13 @@ export { childrenOf, expressionsInBody, expressionsOf } from "./references/modul
 export { requiredNames } from "./references/required-names.js";
 export {
   type ConcealedParts,
+  callsSensitiveOutput,
   concealedParts,
+  type IsNewlyMarked,
   markedByCode,
   secretArguments,
   secretKeyBlocks,
+  secretPlacesInCode,
 } from "./secrets/concealed-parts.js";
 export { outputOrigin, type ReceivedSecrets, receivedOrigin, type SensitiveNames } from "./secrets/module-taints.js";
 export { readSourceFiles, type SourceFile, sourceFile, textAt } from "./source-file.js";

@@ -75,8 +75,8 @@ export { describeLacked, discardCopies, listCopies, restoreCopy } from "./operat
 export { similarInstance } from "./operations/similar-instance.js";
 export { editProblems, type StateAccess, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
 export { deleteEmptyState, deleteWorkspace } from "./operations/workspaces.js";
-export type { AppliedState, OtherStates, SavedMarks, StateMarks, StateReads } from "./other-states.js";
-export { type MarkedPlan, withRecordedMarks } from "./other-states.js";
+export type { OtherStates, StateReads } from "./other-states.js";
+export { type MarkedPlan, readsOtherStates, withRecordedMarks } from "./other-states.js";
 export {
   encodeVariables,
   isPlainObject,
@@ -206,6 +206,7 @@ export {
   findUnknownCreates,
   type PendingRecovery,
 } from "./state/resolve-pending.js";
+export { markedFileOf, saveWithMarks } from "./state/save-with-marks.js";
 export type { StateOptions } from "./state/state-options.js";
 export { StateSession } from "./state/state-session.js";
 export { writerExcerptOf, writerOf } from "./state/state-writer.js";
@@ -246,6 +247,8 @@ export { loadReviewViews, type ReviewOptions, type ViewOptions } from "./views/r
 export {
   concealedOutputs,
   concealedState,
+  concealIfRecordIsLost,
+  lostRecord,
   outputsAfter,
   schemasForCopies,
   shownState,

@@ -181,6 +181,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     showSensitive: options.showSensitive === true,
     onNotice,
     ...(options.otherStates && { otherStates: options.otherStates }),
+    ownMarks: {},
     stateReads,
     lookup: sourceLookup(new Map([...listed.sources, ...loaded.value.sources, ...inputs.sources])),
   };

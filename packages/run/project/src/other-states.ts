@@ -1,4 +1,5 @@
 import type { AbsResourceInstance } from "@landform/addrs";
+import type { IsNewlyMarked } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
 import type { OperationContext } from "@landform/engine";
 import type { Plan, RootRecord } from "@landform/plan";
@@ -15,20 +16,22 @@ export interface OtherStates extends NonNullable<OperationContext["otherStates"]
 export type StateReads = Map<string, State["outputs"]>;
 
 /**
- * Keeps track of the parts of a state that come from other roots' secrets. The state must not mark them, so they are
+ * Keeps track of the parts of a state that come from secrets, although the state does not mark them. Their places are
  * stored beside it, as a text.
  */
 export interface StateMarks {
   /** Called whenever the state is opened. */
-  onRead(text: string | undefined, stored: Pick<StateFile, "lineage" | "serial"> | undefined): void;
+  onRead(stored: SavedMarks): void;
   /** Called whenever a saved plan is opened. It restores what `forSavedPlan` has stored. */
   onPlanRead(plan: MarkedPlan): void;
   /** The copy for a saved plan. It adds the secrets that the plan has received, since no data source is read again. */
-  forSavedPlan(origin: SavedMarks): string | undefined;
+  forSavedPlan(plan: MarkedPlan): string | undefined;
   /** The text for the snapshot that an apply has left. Undefined if none is needed. */
   afterApply(applied: AppliedState): string | undefined;
   /** The state with `concealed` set on those objects and outputs. */
   conceal(state: State): State;
+  /** Tests where the code has a secret that the applied code did not have. `recorded` defaults to that of the current version. */
+  newlyMarked(root: ModuleNode, state: State, recorded?: ReadonlySet<string>): IsNewlyMarked;
   /** A placeholder if an instance key of `block`, which is `TYPE.NAME` or `module.NAME`, comes from a secret. Otherwise the key. */
   shownKey(key: string, block: string, root: ModuleNode): string;
   /** Make `shownKey` hide these keys. */
@@ -39,15 +42,40 @@ export interface StateMarks {
   mayHaveSecretKeys(root: ModuleNode, state: State, isPlanned: boolean): boolean;
   /** A record is stored, and it describes the present version of the state. */
   readonly hasCurrentRecord: boolean;
+  /** A record is stored, and cannot be used. */
+  readonly hasLostRecord: boolean;
   /** A dependency, input or remote state has a secret output, used or not. */
   readonly hasSecretSource: boolean;
-  /** The root takes a secret today, and its state has been written without a record of where secrets are. */
-  readonly lacksRecord: boolean;
-  /**
-   * Whether the state of a plan lacks that record, while a dependency, input or remote state has a secret output.
-   * The root need not use the output, since it may have done so before an edit.
-   */
-  mayHoldUnmarkedSecrets(origin: SavedMarks): boolean;
+  /** Undefined if the version from which a plan starts has a complete record. */
+  doubtsAbout(origin: SavedMarks): Doubts | undefined;
+}
+
+/** Why a version without a complete record may hold secrets that nothing marks. */
+export interface Doubts {
+  /** It had a record, which cannot be used. */
+  readonly isLost: boolean;
+  /** The root takes a secret from outside today. */
+  readonly takesSecret: boolean;
+  /** A dependency, input or remote state has a secret output. The root may have used that before an edit. */
+  readonly canReadSecret: boolean;
+  /** One of them is no remote state, so the state does not record what depends on it. */
+  readonly hasSecretInput: boolean;
+}
+
+export interface MarkedProject {
+  readonly otherStates?: OtherStates;
+  /** Takes the marks of a project without `otherStates`, once it has a record or a secret. */
+  readonly ownMarks?: { current?: StateMarks };
+}
+
+export function marksOf({ otherStates, ownMarks }: MarkedProject): StateMarks | undefined {
+  return otherStates?.marks ?? ownMarks?.current;
+}
+
+/** Whether any module has a `terraform_remote_state`. */
+export function readsOtherStates({ module, children }: ModuleNode): boolean {
+  const isReader = ({ type }: { readonly type: string }): boolean => type === "terraform_remote_state";
+  return [...module.dataResources.values()].some(isReader) || [...children.values()].some(readsOtherStates);
 }
 
 /** The record of marks that was stored when a plan was made, and the state's snapshot at that time. */
@@ -58,8 +86,17 @@ export interface SavedMarks extends Pick<StateFile, "lineage" | "serial"> {
 export type MarkedPlan = Plan & { readonly origin: SavedMarks & { readonly rootRecord?: RootRecord | undefined } };
 
 /** `state` with the marks that are stored beside it. */
-export function withRecordedMarks(state: State, { otherStates }: { readonly otherStates?: OtherStates }): State {
-  return otherStates?.marks?.conceal(state) ?? state;
+export function withRecordedMarks(state: State, project: MarkedProject): State {
+  return marksOf(project)?.conceal(state) ?? state;
+}
+
+/** Where the code has been marked since the last apply. Undefined unless the stored state has a complete record. */
+export function markedSinceRecord(
+  project: MarkedProject & { readonly root: ModuleNode },
+  state: State,
+): IsNewlyMarked | undefined {
+  const marks = marksOf(project);
+  return marks?.hasCurrentRecord === true ? marks.newlyMarked(project.root, state) : undefined;
 }
 
 export interface AppliedState {
@@ -68,5 +105,6 @@ export interface AppliedState {
   /** The state after the apply. The objects that it has changed say where they are concealed. */
   readonly state: State;
   readonly stored: StateFile;
-  readonly hasFailed: boolean;
+  /** It has failed, or has saved only what its plan has read. */
+  readonly isPartial: boolean;
 }

@@ -10,7 +10,7 @@ import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { ProcessEnvironment } from "@landform/system";
 import type { functionAccess } from "./function-access.js";
-import type { OtherStates, StateReads } from "./other-states.js";
+import type { MarkedProject, OtherStates, StateReads } from "./other-states.js";
 import type { ProjectOptions } from "./project-options.js";
 import type { ProviderResolver } from "./provider-resolver.js";
 import type { StrayErrors } from "./stray-errors.js";
@@ -25,6 +25,7 @@ export interface Project extends ProjectEnvironment, ProjectConfig {
   readonly encryption: FindEncryption;
   /** Set for one of many roots, which takes values from the others. */
   readonly otherStates?: OtherStates;
+  readonly ownMarks?: NonNullable<MarkedProject["ownMarks"]>;
   readonly stateReads: StateReads;
   /** The project is that of a saved plan which was made with `recovery = false`. */
   readonly declinesRecovery?: boolean | undefined;

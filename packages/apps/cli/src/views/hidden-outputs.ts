@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { commandOf } from "@landform/dialect";
-import { secretInOutputs } from "@landform/project";
+import { commandOf, hasFeature } from "@landform/dialect";
+import { lostRecord, secretInOutputs } from "@landform/project";
 import type { State } from "@landform/state";
 import type { ViewContext } from "./view-context.js";
 
@@ -9,12 +9,25 @@ export function listHidesCopies({ dialect, showSensitive }: ViewContext): boolea
   return dialect.command !== undefined && !showSensitive;
 }
 
-/** An error if the list has a placeholder that Terraform's would not have, since a script could take it for the value. */
+/**
+ * An error if the list hides a secret that Terraform's would show, since a script could take the placeholder for the value.
+ * A warning if it only hides values that may be secret.
+ */
 export function hiddenOutputErrors({ dialect }: ViewContext, outputs: State["outputs"]): readonly Diagnostic[] {
-  const names = [...outputs]
-    .filter(([name, each]) => !each.sensitive && secretInOutputs(new Map([[name, each]])) !== undefined)
-    .map(([name]) => `"${name}"`);
-  if (names.length === 0) return [];
-  const detail = `The list hides ${names.sort().join(", ")}. Add "sensitive = true" to each such output, or wrap its value in nonsensitive() if it is no secret, and apply. To read one value, run "${commandOf(dialect)} output -raw NAME".`;
+  const hidden = [...outputs].filter(
+    ([name, each]) => !each.sensitive && secretInOutputs(new Map([[name, each]])) !== undefined,
+  );
+  const names = hidden.filter(([, { origins }]) => !origins?.includes(lostRecord)).map(([name]) => `"${name}"`);
+  const readOne = `To read one value, run "${commandOf(dialect)} output -raw NAME".`;
+  if (hidden.length === 0) return [];
+  if (names.length === 0) {
+    const detail = `The record of which values come from secrets cannot be read, so any output may be one. ${readOne}`;
+    return [{ severity: "warning", summary: "Outputs are hidden", detail }];
+  }
+  // These releases see no mark on such a value, and reject the call.
+  const unmark = hasFeature(dialect, "redundantNonsensitiveErrors")
+    ? ""
+    : ", or wrap its value in nonsensitive() if it is no secret";
+  const detail = `The list hides ${names.sort().join(", ")}. Add "sensitive = true" to each such output${unmark}, and apply. ${readOne}`;
   return [{ severity: "error", summary: "Output comes from a secret", detail }];
 }

@@ -15,6 +15,7 @@ import {
   type Project,
   type ProjectOptions,
   type RunSettings,
+  readsOtherStates,
   type StateOperation,
   StateSession,
   stateOptionsFor,
@@ -161,10 +162,11 @@ export class Runner {
     const opened = await openProject(this.projectOptions(variables));
     // Once is enough: without a network, the locks stay incomplete.
     const lacksLocks = !this.#hasInitialized && !this.settings.memory && lacksEmbeddedLocks(opened.value);
-    if (this.mayInit && (lacksLocks || (await needsInit(opened.value)))) return this.init(call, variables);
+    if (this.mayInit && (lacksLocks || (await needsInit(opened.value))))
+      return followingSecrets(await this.init(call, variables));
     call.sources = opened.value.lookup;
     if (this.settings.memory && needsDirectory(opened.value)) await this.#createDirectory();
-    return call.take(opened);
+    return followingSecrets(call.take(opened));
   }
 
   get mayInit(): boolean {
@@ -260,4 +262,11 @@ function needsDirectory({ root, providerSetup }: Pick<Project, "root" | "provide
 function hasProvisioners({ module, children }: ModuleNode): boolean {
   const resources = [...module.managedResources.values()];
   return resources.some(({ provisioners }) => provisioners.length > 0) || [...children.values()].some(hasProvisioners);
+}
+
+/** A root that reads other states conceals their sensitive outputs, as it does on the command line. */
+async function followingSecrets(project: Project): Promise<Project> {
+  if (project.otherStates !== undefined || !readsOtherStates(project.root)) return project;
+  const { withCrossRootSecretsMasked } = await import("@landform/multi-root/other-states");
+  return withCrossRootSecretsMasked(project, []);
 }

@@ -17,6 +17,7 @@ import {
 import type { Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { recordOutputs } from "./behind/record.js";
+import { recordClientWrite } from "./carry-marks.js";
 import { RunChange } from "./change-run.js";
 import { holdsLock, lockedError } from "./locks.js";
 
@@ -34,6 +35,7 @@ export async function replaceState(
     stateVersionId: version.id,
     resourceCount: version.resourceCount,
   });
+  if (!origin.runId) await recordClientWrite(transaction, version, workspace.stateVersionId);
   // The outputs of a run count when it has ended, and has triggered its dependents' runs.
   if (!origin.runId) await recordOutputs(transaction, changed, workspace.stateVersionId);
   for (const { id } of await unfinishedRuns(transaction, workspace, ["planned_and_saved"]))

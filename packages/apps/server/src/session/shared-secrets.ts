@@ -1,8 +1,7 @@
+import { decodeRecord } from "@landform/plan/marks";
 import type { Store } from "../database/database.js";
 import { marksName } from "../job/protocol.js";
 import { readJournalEntries } from "../store/journal.js";
-import { parseJson } from "../store/state-file.js";
-import { decodeMarks } from "../store/stored-marks.js";
 import { visibleTo } from "../store/workspace-list.js";
 import type { Workspace } from "../store/workspaces.js";
 
@@ -23,5 +22,5 @@ export async function sharedSecretOutputs(store: Store, reader: Workspace): Prom
     owners.map((owner) => owner.id),
     marksName,
   );
-  return [...new Set(marks.flatMap((content) => decodeMarks(parseJson(content)).outputs))];
+  return [...new Set(marks.flatMap((content) => [...decodeRecord(content.toString()).latest.outputs.keys()]))];
 }

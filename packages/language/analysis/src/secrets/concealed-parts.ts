@@ -1,17 +1,19 @@
-import { type AbsResource, configResourceOf, formatConfigResource } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { type AbsResource, configResourceOf, formatConfigResource, type InstanceKey } from "@landform/addrs";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { attributeStep, concealingMarks, originsOf, type Path, type PathMarks, plainKey } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Body } from "@landform/hcl";
 import {
   anySecret,
+  attributesOf,
   blocksOf,
   hasNestedContent,
   ModuleTaints,
   type ReceivedSecrets,
   type SensitiveNames,
 } from "./module-taints.js";
-import { memberOf, objectOf, type Taint, union, wholly } from "./taint.js";
+import { isPosition, memberOf, objectOf, type Taint, union, wholly } from "./taint.js";
 
 /** The stored values that come from a secret, although the state does not mark them. */
 export interface ConcealedParts {
@@ -23,11 +25,20 @@ export interface ConcealedParts {
   readonly among: (address: AbsResource, paths: readonly Path[]) => readonly PathMarks[];
 }
 
+/** Whether the code gives a secret to an argument of a resource's block, or to `output.NAME`, that the last apply did not. */
+export type IsNewlyMarked = (block: string, argument?: string) => boolean;
+
 interface Sources {
+  /** Given if the state has a complete record of marks. Nothing else is then left to find. */
+  readonly isNewlyMarked?: IsNewlyMarked | undefined;
+  readonly ignoresNonsensitive?: boolean | undefined;
   readonly received?: ReceivedSecrets | undefined;
   readonly sensitiveNames?: SensitiveNames;
   /** The places where stored objects are known to be concealed. */
-  readonly copies?: readonly { readonly address: AbsResource; readonly paths: readonly PathMarks[] }[];
+  readonly copies?: readonly {
+    readonly address: AbsResource & { readonly key?: InstanceKey };
+    readonly paths: readonly PathMarks[];
+  }[];
 }
 
 /**
@@ -38,24 +49,32 @@ interface Sources {
 export function concealedParts(
   root: ModuleNode,
   dialect: Dialect,
-  { received, sensitiveNames = () => [], copies: found = [] }: Sources = {},
+  { received, sensitiveNames = () => [], copies: found = [], isNewlyMarked, ignoresNonsensitive }: Sources = {},
 ): ConcealedParts | undefined {
   const losesOutputs = hasFeature(dialect, "moduleOutputsLoseSensitivity") && callsSensitiveOutput(root);
   const copies = copyTaints(found);
   const lost =
     losesOutputs || received !== undefined || copies.size > 0
-      ? new ModuleTaints(root, undefined, { depth: 0, received, losesOutputs, copies })
+      ? new ModuleTaints(root, undefined, { depth: 0, received, losesOutputs, copies, ignoresNonsensitive })
       : undefined;
   const all = nestsInDynamic(root) ? new ModuleTaints(root, undefined, { depth: 0, sensitiveNames }) : undefined;
   if (lost === undefined && all === undefined) return undefined;
-  const outputOrigin = (name: string) => wholly([lost?.output(name) ?? false]) || undefined;
-  const taintOfResource = ({ module, resource: { mode, type, name } }: AbsResource): Taint => {
+  const outputOrigin = (name: string) =>
+    isNewlyMarked?.(`output.${name}`) === false ? undefined : wholly([lost?.output(name) ?? false]) || undefined;
+  const taintOfResource = (address: AbsResource): Taint => {
+    const { module, resource } = address;
+    const { mode, type, name } = resource;
     const inModule = (taints: ModuleTaints | undefined) =>
       module.reduce((outer, step) => outer?.child(step.name), taints);
-    return union([
+    const taint = union([
       inModule(lost)?.arguments(mode === "data", type, name) ?? false,
       inModule(all)?.secretBlocks(mode === "data", type, name) ?? false,
     ]);
+    if (isNewlyMarked === undefined || typeof taint !== "object") return taint;
+    const block = formatConfigResource(configResourceOf(address));
+    // This resource copies its input.
+    const sourceOf = (name: string): string => (type === "terraform_data" && name === "output" ? "input" : name);
+    return objectOf([...taint].filter(([each]) => isNewlyMarked(block, sourceOf(each))));
   };
   const marksAt = (taint: Taint, paths: readonly Path[]): readonly PathMarks[] =>
     paths.flatMap((path) => {
@@ -109,9 +128,55 @@ export function markedByCode(
   };
 }
 
+/** A place to which a configuration gives a secret. `block` is the address of a resource without keys, or `output.NAME`. */
+export interface SecretPlace {
+  readonly block: string;
+  readonly names: readonly string[];
+}
+
+/** All the places of `markedByCode`. `markedNames` lists the attributes of a resource's block that are known to be sensitive. */
+export function secretPlacesInCode(
+  root: ModuleNode,
+  received: ReceivedSecrets | undefined,
+  markedNames: (block: string) => readonly string[],
+): readonly SecretPlace[] {
+  const blocks = resourceBlocks(root);
+  const addresses = Map.groupBy(blocks, ({ resource }) => resource);
+  // What an argument holds is known more exactly from its expression.
+  const sensitiveNames: SensitiveNames = (resource) =>
+    (addresses.get(resource) ?? [])
+      .flatMap(({ block }) => markedNames(block))
+      .filter((name) => !attributesOf(resource.body).has(name));
+  const code = markedByCode(root, received, memoize(sensitiveNames));
+  const inOutputs = [...root.module.outputs.keys()].flatMap((name) =>
+    code.inOutput(name).map((names) => ({ block: `output.${name}`, names })),
+  );
+  const inResources = blocks.flatMap(({ block, path, resource }) =>
+    code
+      .inResource({ module: path.map((name) => ({ name, key: undefined })), resource })
+      .map((names) => ({ block, names })),
+  );
+  return [...inResources, ...inOutputs];
+}
+
+interface ResourceBlock {
+  readonly block: string;
+  readonly path: ModuleNode["path"];
+  readonly resource: ResourceConfig;
+}
+
+function resourceBlocks({ path, module, children }: ModuleNode): readonly ResourceBlock[] {
+  const own = [...module.managedResources.values(), ...module.dataResources.values()];
+  return [
+    ...own.map((resource) => ({ block: formatConfigResource({ module: path, resource }), path, resource })),
+    ...[...children.values()].flatMap(resourceBlocks),
+  ];
+}
+
+/** A provider may store a list as a set, in another order, so a position stands for any member. */
 function placesIn(taint: Taint): readonly (readonly string[])[] {
   if (typeof taint !== "object") return taint === false ? [] : [[]];
-  return [...taint].flatMap(([name, inner]) => placesIn(inner).map((rest) => [name, ...rest]));
+  return [...taint].flatMap(([name, inner]) => placesIn(inner).map((rest) => [isPosition(name) ? "*" : name, ...rest]));
 }
 
 /** Undefined stands for a position in a list. */
@@ -119,13 +184,16 @@ function namesOf(path: Path): readonly (string | undefined)[] {
   return path.map(plainKey).map((key) => (typeof key === "string" ? key : undefined));
 }
 
-/** By the address of the resource's block. */
+/** By the address of the resource's block, and then by the key of an instance. */
 function copyTaints(copies: NonNullable<Sources["copies"]>): ReadonlyMap<string, Taint> {
   const taints = new Map<string, Taint>();
   for (const { address, paths } of copies.filter((each) => each.paths.length > 0)) {
     const block = formatConfigResource(configResourceOf(address));
     const found = paths.map(({ path, marks }) =>
-      namesOf(path).reduceRight<Taint>((inner, name = "*") => objectOf([[name, inner]]), originsOf(marks)[0] ?? false),
+      [address.key, ...path.map(plainKey)].reduceRight<Taint>(
+        (inner, name) => objectOf([[String(name ?? "*"), inner]]),
+        originsOf(marks)[0] ?? false,
+      ),
     );
     taints.set(block, union([taints.get(block) ?? false, ...found]));
   }
@@ -147,7 +215,7 @@ function nestsInDynamic({ module, children }: ModuleNode): boolean {
   return resources.some(({ body }) => nests(body)) || [...children.values()].some(nestsInDynamic);
 }
 
-function callsSensitiveOutput({ children }: ModuleNode): boolean {
+export function callsSensitiveOutput({ children }: ModuleNode): boolean {
   return [...children.values()].some(
     (child) => [...child.module.outputs.values()].some(({ sensitive }) => sensitive) || callsSensitiveOutput(child),
   );

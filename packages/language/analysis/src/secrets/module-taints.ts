@@ -5,6 +5,7 @@ import { type Block, type Body, type Expression, justAttributes, type Traversal 
 import {
   afterSteps,
   collectionOf,
+  isPosition,
   isWhole,
   memberOf,
   nameOf,
@@ -46,7 +47,9 @@ interface Trace {
   depth: number;
   readonly received?: ReceivedSecrets | undefined;
   readonly losesOutputs?: boolean;
+  /** By the address of a resource's block, and then by the key of an instance. */
   readonly copies?: ReadonlyMap<string, Taint>;
+  readonly ignoresNonsensitive?: boolean | undefined;
   /** With this, every secret taints. Without it, only those that a state does not mark. */
   readonly sensitiveNames?: SensitiveNames;
   /** Which instance keys are traced. */
@@ -181,7 +184,8 @@ export class ModuleTaints {
       const iterator = iterators?.get(traversal.root);
       return iterator === undefined ? this.#resolve(traversal, block) : afterSteps(iterator, traversal.steps);
     };
-    return expression !== undefined && taintOf(expression, resolve, this.#followsAll);
+    const options = { followsCalls: this.#followsAll, ignoresNonsensitive: this.#trace.ignoresNonsensitive };
+    return expression !== undefined && taintOf(expression, resolve, options);
   }
 
   get #followsAll(): boolean {
@@ -236,12 +240,12 @@ export class ModuleTaints {
     const config = this.#resourceConfig(isData, type, name);
     const bySchema = (config && this.#trace.sensitiveNames?.(config)) ?? [];
     const copies = (config && this.#trace.copies?.get(this.#addressOf(config))) ?? false;
-    const instance = union([
-      this.arguments(isData, type, name),
-      copies,
-      objectOf(bySchema.map((each) => [each, anySecret])),
-    ]);
-    return isRepeated(config) ? collectionOf(instance) : instance;
+    const instance = union([this.arguments(isData, type, name), objectOf(bySchema.map((each) => [each, anySecret]))]);
+    if (!isRepeated(config)) return union([instance, memberOf(copies, undefined)]);
+    // An edit may have added `count` since the state was written, or changed it to `for_each`.
+    const isKeyed = (key: string): boolean => isPosition(key) === (config?.count !== undefined);
+    const fits = typeof copies === "object" && [...copies.keys()].every(isKeyed);
+    return union([collectionOf(instance), fits ? copies : collectionOf(memberOf(copies, undefined))]);
   }
 
   #once(key: string, compute: () => Taint): Taint {
@@ -269,7 +273,7 @@ function typeOf({ type, labels: [label = type] }: Block): string {
   return type === "dynamic" ? label : type;
 }
 
-function attributesOf(body: Body) {
+export function attributesOf(body: Body) {
   return body.kind === "native" ? body.attributes : justAttributes(body, new DiagnosticList());
 }
 

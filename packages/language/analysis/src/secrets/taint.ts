@@ -1,17 +1,24 @@
-import { asString } from "@landform/cty";
+import { asNumber, asString, formatNumber, type Value } from "@landform/cty";
 import { type Expression, type SplatExpression, type Traversal, type TraversalStep, traversalsIn } from "@landform/hcl";
 
 /**
- * Which parts of a value come from a secret: none, all, or some members by name. The name `*` stands for any element.
+ * Which parts of a value come from a secret: none, all, or some members by name or position. The name `*` stands for any.
  * A string is the origin of the secret.
  */
 export type Taint = false | string | ReadonlyMap<string, Taint>;
 
 export type ResolveTaint = (traversal: Traversal) => Taint;
 
-/** The taint of an expression's result, found without evaluating it. A function's result is tainted as a whole. `followsCalls` lets `sensitive()` taint too. */
-export function taintOf(expression: Expression, resolve: ResolveTaint, followsCalls = false): Taint {
-  const of = (inner: Expression): Taint => taintOf(inner, resolve, followsCalls);
+export interface TaintOptions {
+  /** `sensitive()` taints too. */
+  readonly followsCalls?: boolean;
+  /** `nonsensitive()` ends no taint. */
+  readonly ignoresNonsensitive?: boolean | undefined;
+}
+
+/** The taint of an expression's result, found without evaluating it. The result of most functions is tainted as a whole. */
+export function taintOf(expression: Expression, resolve: ResolveTaint, options: TaintOptions = {}): Taint {
+  const of = (inner: Expression): Taint => taintOf(inner, resolve, options);
   switch (expression.kind) {
     case "traversal":
       return resolve(expression.traversal);
@@ -27,7 +34,7 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
     case "conditional":
       return union([of(expression.whenTrue), of(expression.whenFalse)]);
     case "tuple":
-      return collectionOf(union(expression.elements.map(of)));
+      return objectOf(expression.elements.map((element, index) => [String(index), of(element)]));
     case "object":
       // A secret key marks the whole object.
       return (
@@ -41,15 +48,13 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
       const element = memberOf(collection, undefined);
       const inLoop: ResolveTaint = (each) =>
         each.root === expression.valueName ? afterSteps(element, each.steps) : resolve(each);
-      const inKeys = wholly(expression.key ? [taintOf(expression.key, inLoop, followsCalls)] : []);
-      return inKeys || collectionOf(taintOf(expression.value, inLoop, followsCalls));
+      const inKeys = wholly(expression.key ? [taintOf(expression.key, inLoop, options)] : []);
+      return inKeys || collectionOf(taintOf(expression.value, inLoop, options));
     }
     case "call":
-      if (expression.name === "nonsensitive") return false;
-      if (expression.name === "sensitive" && followsCalls) return "a sensitive value";
-      if (expression.name === "keys" && !expression.expandLast) return expression.args.map(of).find(isWhole) ?? false;
-      if (passingFunctions.has(expression.name) && !expression.expandLast) return union(expression.args.map(of));
-      return wholly(expression.args.map(of));
+      if (expression.name === "nonsensitive" && options.ignoresNonsensitive !== true) return false;
+      if (expression.name === "sensitive" && options.followsCalls === true) return "a sensitive value";
+      return expression.expandLast ? wholly(expression.args.map(of)) : afterCall(expression, expression.args.map(of));
     case "template":
       return wholly(expression.parts.map(of));
     default:
@@ -57,8 +62,42 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
   }
 }
 
-/** Their result has the members of their arguments. */
-const passingFunctions: ReadonlySet<string> = new Set(["try", "coalesce", "merge", "concat", "tolist", "tomap"]);
+function afterCall({ name, args }: Extract<Expression, { kind: "call" }>, taints: readonly Taint[]): Taint {
+  const [first = false, second = false, third = false] = taints;
+  const anyElement = (): Taint => union(taints.map((taint) => memberOf(taint, undefined)));
+  switch (name) {
+    case "keys":
+      return taints.find(isWhole) ?? false;
+    case "try":
+    case "coalesce":
+    case "merge":
+    case "tomap":
+      return union(taints);
+    // Their elements change positions.
+    case "concat":
+    case "tolist":
+    case "values":
+      return taints.find(isWhole) ?? collectionOf(anyElement());
+    case "one":
+      return anyElement();
+    case "element":
+      return wholly([second]) || memberOf(first, undefined);
+    case "lookup":
+      return wholly([second]) || union([memberOf(first, literalText(args[1])), third]);
+    default:
+      return wholly(taints);
+  }
+}
+
+function literalText(expression: Expression | undefined): string | undefined {
+  if (expression?.kind === "template" && expression.parts.length === 1) return literalText(expression.parts[0]);
+  return expression?.kind === "literal" ? keyText(expression.value) : undefined;
+}
+
+/** Whether a name in a taint stands for an element of a list. */
+export function isPosition(name: string): boolean {
+  return /^(?:\*|\d+)$/.test(name);
+}
 
 export function isWhole(taint: Taint): taint is string {
   return typeof taint === "string";
@@ -91,13 +130,19 @@ export function memberOf(taint: Taint, name: string | undefined): Taint {
 
 export function nameOf(step: TraversalStep | undefined): string | undefined {
   if (step?.kind === "attribute") return step.name;
-  return step?.kind === "index" && step.key.kind === "known" && step.key.type.kind === "string"
-    ? asString(step.key)
-    : undefined;
+  return step?.kind === "index" ? keyText(step.key) : undefined;
+}
+
+function keyText(key: Value): string | undefined {
+  if (key.kind !== "known") return undefined;
+  if (key.type.kind === "number") return formatNumber(asNumber(key));
+  return key.type.kind === "string" ? asString(key) : undefined;
 }
 
 function afterSplat(source: Taint, { steps }: SplatExpression["each"]): Taint {
-  const element = typeof source !== "object" ? source : (source.get("*") ?? source);
+  // A splat takes a single object as a list of one.
+  const isList = typeof source === "object" && [...source.keys()].some(isPosition);
+  const element = isList ? memberOf(source, undefined) : source;
   return collectionOf(
     steps.reduce((outer, step) => {
       if (step.kind === "splat") return afterSplat(outer, step.each);

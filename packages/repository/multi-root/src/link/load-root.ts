@@ -3,6 +3,7 @@ import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diag
 import {
   assumeReceivedSecrets,
   concealedOutputs,
+  concealIfRecordIsLost,
   findReceivedSecrets,
   hasRemoteWorkspaces,
   openProject,
@@ -104,7 +105,8 @@ export async function readOutputs(
   if (readsOthers) await findReceivedSecrets(linked, state);
   else if (links.some(({ isUnread }) => isUnread)) await assumeReceivedSecrets(linked, state, "linked");
   const schemas = findsCopies ? await schemasForCopies(linked, state) : undefined;
-  const value = hasErrors(found) ? undefined : concealedOutputs(state, linked, schemas);
+  const outputs = hasErrors(found) ? undefined : concealedOutputs(state, linked, schemas);
+  const value = outputs && findsCopies ? concealIfRecordIsLost(outputs, linked) : outputs;
   return { value, hasResources: state.resources.size > 0, diagnostics: [...found, ...(await session.close())] };
 }
 

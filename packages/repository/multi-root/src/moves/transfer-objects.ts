@@ -1,10 +1,12 @@
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
 import {
+  markedFileOf,
   type Project,
   type ProjectPlan,
   StateSession,
   type StateVersion,
+  saveWithMarks,
   stateMismatches,
   stateOptionsFor,
   storedVersion,
@@ -97,11 +99,12 @@ async function writeMovedStates(sessions: Sessions, roots: readonly Mover[], run
   const moves = roots.flatMap(
     ({ transfer }) => transfer?.arrivals.filter(({ from }) => from.root !== transfer.renamedFrom) ?? [],
   );
+  const sources = Array.from(sessions.values(), markedFileOf);
   const saveEach = async (next: (name: string, state: State) => State): Promise<boolean> => {
     for (const [name, session] of sessions) {
       const state = next(name, session.manager.state);
       if (state === session.manager.state) continue;
-      const { diagnostics, stateJson } = await session.save(state);
+      const { diagnostics, stateJson } = await saveWithMarks(session, state, sources);
       if (stateJson !== undefined) run.onUnsavedState?.(name, stateJson);
       if (!reportAndCheckNoErrors(name, diagnostics, run)) return false;
     }

@@ -11,9 +11,10 @@ import {
   withoutMarks,
 } from "@landform/cty";
 import type { OtherStates, Project, ProjectPlan, StateReads } from "@landform/project";
+import { MarksKeeper } from "@landform/project/marks";
 import { stateReaders } from "@landform/repository/states";
 import type { RootLink } from "../roots-plan.js";
-import { MarksKeeper } from "./marks-keeper.js";
+import { linkedSources } from "./linked-sources.js";
 import { blockOf, describeSecretOrigin, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
 import { recordedLinks } from "./saved-links.js";
 
@@ -59,7 +60,7 @@ export function optionsMaskingSecrets(given: GivenSecrets): ReturnType<typeof op
 }
 
 function createSecretMaskingHooks(links: RootLink[], reads: StateReads, given?: GivenSecrets): OtherStates {
-  const marks = new MarksKeeper(links, given?.variables);
+  const marks = new MarksKeeper(linkedSources(links, given?.variables));
   const isUnread = (address: string): boolean =>
     links.some(
       (link) => link.kind === "remoteState" && link.isUnread && [address, blockOf(address)].includes(link.address),

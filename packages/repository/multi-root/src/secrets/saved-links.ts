@@ -1,8 +1,7 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
 import { type MarkedPlan, remoteStatesIn } from "@landform/project";
 import { isRootLink, type RootLink } from "../roots-plan.js";
 import { hasSecretSource } from "./received-secrets.js";
-import { markedOutputs, type StoredMarks } from "./stored-marks.js";
 
 /** The links that bring in secrets, without the null outputs, which would change what a data source returns. */
 export function secretLinks(links: readonly RootLink[]): readonly RootLink[] {
@@ -18,9 +17,13 @@ export function recordedLinks({ origin }: MarkedPlan): RootLink[] {
   return Array.isArray(links) ? links.filter(isRootLink) : [];
 }
 
-/** Where secrets entered a saved plan. `marks` is the plan's copy of the record. */
-export function secretLinksOfPlan(plan: MarkedPlan, marks: StoredMarks): readonly RootLink[] {
-  if (marks.links !== undefined) return marks.links.filter(isRootLink);
+/** Where secrets entered a saved plan. `saved` and `markedOutputs` come from the plan's copy of the record. */
+export function secretLinksOfPlan(
+  plan: MarkedPlan,
+  saved: readonly unknown[] | undefined,
+  markedOutputs: (reader: AbsResourceInstance) => readonly string[],
+): readonly RootLink[] {
+  if (saved !== undefined) return saved.filter(isRootLink);
   if (plan.origin.rootRecord !== undefined) return secretLinks(recordedLinks(plan));
   // A plan of 0.10 or earlier has only the marks of its data sources.
   const readers = remoteStatesIn(plan.priorState).flatMap(({ module, resource, instances }) =>
@@ -31,7 +34,7 @@ export function secretLinksOfPlan(plan: MarkedPlan, marks: StoredMarks): readonl
       kind: "remoteState",
       root: "",
       address: formatAbsResourceInstance(reader),
-      secretOutputs: markedOutputs(marks, reader),
+      secretOutputs: markedOutputs(reader),
     }),
   );
   return secretLinks(links);

@@ -1,12 +1,9 @@
-import type { AbsResourceInstance } from "@landform/addrs";
 import { secretKeyBlocks } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
-import { isPlainWord, type Plan } from "@landform/plan";
+import { isPlainWord } from "@landform/plan";
+import type { KeyTest } from "@landform/project/marks";
 import type { RootLink } from "../roots-plan.js";
 import { receivedSecrets } from "./received-secrets.js";
-
-/** Tests whether an instance key is secret. `block` is `TYPE.NAME` or `module.NAME`, in any module. */
-export type KeyTest = (key: string, block: string) => boolean;
 
 /**
  * Returns a test for the instance keys that derive from the secrets in `links`, which Terraform allows in `for_each`. A
@@ -24,22 +21,4 @@ export function secretKeyTest(root: ModuleNode, links: readonly RootLink[]): Key
 export function hasSecretForEach(root: ModuleNode, links: readonly RootLink[]): boolean {
   const received = receivedSecrets(links);
   return received !== undefined && secretKeyBlocks(root, received, true).size > 0;
-}
-
-/** The keys that `plan` leaves in no address, other than plain words. */
-export function removedKeys({ changes, drift }: Plan): readonly string[] {
-  const keysOf = (address: AbsResourceInstance): readonly string[] => keysIn(address).map(({ key }) => key);
-  const staying = changes.filter(({ change }) => change.after.kind !== "null");
-  const kept = new Set(staying.flatMap(({ address }) => keysOf(address)));
-  return [...changes, ...drift]
-    .flatMap(({ previousAddress }) => keysOf(previousAddress))
-    .filter((key) => !kept.has(key) && !isPlainWord(key));
-}
-
-/** The `for_each` keys in an address, each with its block: those of its modules, and its own. */
-export function keysIn({ module, resource, key }: AbsResourceInstance): readonly { key: string; block: string }[] {
-  const calls = module.map((call) => ({ key: call.key, block: `module.${call.name}` }));
-  return [...calls, { key, block: `${resource.type}.${resource.name}` }].flatMap((step) =>
-    typeof step.key === "string" ? { key: step.key, block: step.block } : [],
-  );
 }

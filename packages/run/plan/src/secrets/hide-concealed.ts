@@ -46,9 +46,12 @@ function hasConcealed({ changes, drift, deferred, invocations, outputChanges }: 
 }
 
 /** `plan` with `edit` applied to its changes, its drift and its deferred changes. */
-export function withChanges<P extends Plan>(plan: P, edit: (change: Change) => Change): P {
+export function withChanges<P extends Plan>(
+  plan: P,
+  edit: (change: Change, resource: ResourceInstanceChange) => Change,
+): P {
   const editResource = (resource: ResourceInstanceChange): ResourceInstanceChange => {
-    const change = edit(resource.change);
+    const change = edit(resource.change, resource);
     return change === resource.change ? resource : { ...resource, change };
   };
   return {

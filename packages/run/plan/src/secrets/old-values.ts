@@ -10,7 +10,7 @@ import {
   withMarks,
   withoutMarksDeep,
 } from "@landform/cty";
-import type { Change, OutputChange, Plan } from "../plan.js";
+import type { Change, OutputChange, Plan, ResourceInstanceChange } from "../plan.js";
 import { elementsOf, outermost } from "./conceal-plan.js";
 import { withChanges } from "./hide-concealed.js";
 
@@ -25,10 +25,14 @@ export function hasOldValues({ changes, drift, outputChanges }: Plan): boolean {
 
 /**
  * `plan` without the old values that it changes or removes, for display only. A mark hides both sides of a change, so a
- * text that gets a new value is replaced instead.
+ * text that gets a new value is replaced instead. Outputs record no dependencies, so they are always doubtful.
  */
-export function hideOldValues<P extends Plan>(plan: P): P {
-  return { ...withChanges(plan, hideInChange), outputChanges: plan.outputChanges.map(hideInOutput) };
+export function hideOldValues<P extends Plan>(
+  plan: P,
+  isDoubtful: (resource: ResourceInstanceChange) => boolean = () => true,
+): P {
+  const hidden = withChanges(plan, (change, resource) => (isDoubtful(resource) ? hideInChange(change) : change));
+  return { ...hidden, outputChanges: plan.outputChanges.map(hideInOutput) };
 }
 
 function hideInChange(change: Change): Change {

@@ -2,51 +2,79 @@
 
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { isRecord, memoize } from "@landform/diagnostics";
+import { isMarkedKey } from "../marks/version-marks.js";
+import { dependencyTest } from "../secrets/dependency-test.js";
 import { isPlainWord, secretFinder } from "../secrets/find-secrets.js";
 import { createSecretMasker } from "../secrets/secret-masker.js";
 import { type StateContents, type StateEntry, type StateObject, storedValue } from "./read-state.js";
-import { childrenOf, follow, isEmpty, type Steps, startsWith, textsIn } from "./value-parts.js";
+import { childrenOf, follow, isEmpty, type Part, type Steps, startsWith, textsIn } from "./value-parts.js";
 
 /** What the caller knows about secrets, beyond the versions. */
 export interface KnownSecrets {
   /** Such as the values of sensitive variables, and of the sensitive outputs of other states. */
   readonly values: readonly unknown[];
-  /** Further places that are secret in an entry, whose value is `value`. */
-  readonly pathsOf: (entry: StateEntry, value: unknown) => readonly Steps[];
-  readonly isKey: (key: string, block: string) => boolean;
+  /** Earlier values of that kind. Only versions without a record are searched for them. */
+  readonly earlierValues?: readonly unknown[];
+  /** Further places that are secret in an entry of `version`, whose value is `value`. */
+  readonly pathsOf?: (entry: StateEntry, value: unknown, version: StateContents) => readonly Steps[];
+  readonly isKey?: (key: string, block: string) => boolean;
   /** Whether the state that a `terraform_remote_state` has read is still read, has all these outputs, and no sensitive one. */
   readonly isPlainRead: (reader: StateObject, outputs: readonly string[]) => boolean;
   /** Any value may be a secret without a mark. */
   readonly hidesAll?: boolean;
+  /** The user has asked for the secrets. */
+  readonly showsAll?: boolean;
 }
 
 export class HidingRules {
   readonly #versions: readonly StateContents[];
   readonly #current: StateContents;
   readonly #known: KnownSecrets;
-  readonly #isSecret: (text: string) => boolean;
   readonly #paths = new Map<string, readonly Steps[]>();
   /** For each version, whether a block holds an unmarked secret or depends on one that does. */
-  readonly #spreading = memoize((_: StateContents) => new Map<string, boolean>());
-  #isMarkedText: ((text: string) => boolean) | undefined;
+  readonly #spreads = memoize((version: StateContents) =>
+    dependencyTest(
+      (block) => (blocksOf(version).get(block) ?? []).flatMap(({ dependencies }) => dependencies),
+      (block) => this.#isHolder(block, version),
+    ),
+  );
+  /** For each version, whether a text holds a known value or that of a sensitive output. */
+  readonly #isSecretIn = memoize((version: StateContents) => {
+    const { values, earlierValues = [] } = this.#known;
+    const outputs = this.#markedEntries().filter(({ kind }) => kind === "output");
+    const isSearched = ({ address }: StateEntry): boolean =>
+      !version.marks.isComplete || !version.entries.get(address)?.sensitivePaths.length;
+    const earlier = version.marks.isComplete ? [] : earlierValues;
+    return holdsOneOf([...values, ...earlier, ...outputs.filter(isSearched).map((output) => storedValue(output))]);
+  });
+  /** For each version, whether a text holds one that any object marks. */
+  readonly #isMarkedTextIn = memoize((version: StateContents) => {
+    const own = version.marks.isComplete ? [...version.entries.values()].flatMap(markedTexts) : [];
+    return createSecretMasker(new Set(this.#markedEntries().flatMap(markedTexts)).difference(new Set(own))).hasSecret;
+  });
   #hasCopiedText: ((text: string) => boolean) | undefined;
 
   constructor(shown: readonly StateContents[], current: StateContents, known: KnownSecrets) {
     this.#versions = [...new Set([...shown, current])];
     this.#current = current;
     this.#known = known;
-    const outputs = this.#markedEntries().filter(({ kind }) => kind === "output");
-    const all = [...known.values, ...outputs.map((output) => storedValue(output))];
-    const { hasSecret } = createSecretMasker(all.filter((value) => typeof value === "string"));
-    // A sensitive collection also has ordinary texts, such as a region, which are a part of many others.
-    const elements = new Set(all.flatMap(textsIn).filter(isUnusual));
-    this.#isSecret = (text) => elements.has(text) || hasSecret(text);
   }
 
   /** Whether an instance key in the address of `entry` comes from a secret. */
   isSecretKey(key: string, block: string, entry: StateEntry, version: StateContents): boolean {
-    if (this.#known.isKey(key, block) || this.#isSecret(key)) return true;
-    return isUnusual(key) && !this.#current.entries.has(entry.address) && this.isDerived(entry, version);
+    if (this.#known.isKey?.(key, block) === true || this.#isSecretIn(version)(key)) return true;
+    if (this.#versions.some(({ marks }) => isMarkedKey(marks, key))) return true;
+    const isGone = !this.#current.entries.has(entry.address);
+    return isUnusual(key) && isGone && (version.marks.isLost || this.isDerived(entry, version));
+  }
+
+  /** Whether `output` has the value that the last apply has printed, and nothing has marked that since. */
+  isPrintedOutput(output: StateEntry): boolean {
+    const current = this.#current;
+    const today = current.entries.get(output.address);
+    if (output.kind !== "output" || !current.marks.isComplete || today?.json !== output.json) return false;
+    const hasSecret = textsIn(storedValue(today)).some(this.#isSecretIn(current));
+    return !hasSecret && this.#markedParts(today, current).length === 0;
   }
 
   /** The places that are marked in any version, and those that have a copy of a secret. */
@@ -58,30 +86,22 @@ export class HidingRules {
 
   /** The places in a current output that contain a secret of which a provider has made an unmarked copy. */
   pathsFromCopies(output: StateEntry): readonly Steps[] {
-    if (this.#current.hasCompleteMarks === true) return [];
+    if (this.#current.marks.isComplete) return [];
     this.#hasCopiedText ??= containsAny([...this.#current.entries.values()].flatMap(copiedTexts));
     return placesOf(storedValue(output), [], this.#hasCopiedText, true);
   }
 
   /** Whether any value of `entry` may have been computed from a secret that `version` does not mark. */
   isDerived(entry: StateEntry, version: StateContents): boolean {
-    if (version.hasCompleteMarks === true) return false;
+    if (version.marks.isComplete) return false;
     const sources = entry.kind === "output" ? [...blocksOf(version).keys()] : entry.dependencies;
-    return sources.some((block) => this.#spreads(block, version));
+    return sources.some((block) => this.#spreads(version)(block));
   }
 
-  #spreads(block: string, version: StateContents): boolean {
-    const results = this.#spreading(version);
-    const known = results.get(block);
-    if (known !== undefined) return known;
-    // A cycle ends here.
-    results.set(block, false);
+  #isHolder(block: string, version: StateContents): boolean {
     const objects = blocksOf(version).get(block);
-    const spreads =
-      objects?.some((object) => this.#holdsUnmarked(object) || this.isDerived(object, version)) ??
-      (isRemoteState(block) || this.#objectsIn(block).some((object) => this.#holdsUnmarked(object)));
-    results.set(block, spreads);
-    return spreads;
+    if (objects === undefined && isRemoteState(block)) return true;
+    return (objects ?? this.#objectsIn(block)).some((object) => this.#holdsUnmarked(object));
   }
 
   #holdsUnmarked(object: StateObject): boolean {
@@ -102,30 +122,31 @@ export class HidingRules {
   }
 
   #findSecretPaths(address: string): readonly Steps[] {
-    const entries = this.#versions.flatMap((version) => version.entries.get(address) ?? []);
-    const marked = entries.flatMap((entry) => {
-      const value = storedValue(entry);
-      return [...entry.sensitivePaths, ...entry.concealedPaths, ...this.#known.pathsOf(entry, value)]
-        .filter(([name]) => name === undefined || childrenOf(value).some(([step]) => step === name))
-        .map((steps) => follow(value, steps));
+    const sides = this.#versions.flatMap((version) => {
+      const entry = version.entries.get(address);
+      return entry === undefined ? [] : { version, entry, value: storedValue(entry) };
     });
-    // Providers copy secrets into other attributes of the same object, and those have no mark.
-    const own = createSecretMasker(marked.flatMap(({ value }) => textsIn(value)));
+    const marked = sides.flatMap(({ entry, version }) => this.#markedParts(entry, version));
+    const secrets = new Set(marked.flatMap(({ value }) => textsIn(value)));
     // An object that has moved has its present marks at another address.
     const isGone = !this.#current.entries.has(address);
-    const isSecret = (text: string): boolean =>
-      own.hasSecret(text) || this.#isSecret(text) || (isGone && this.#hasMarkedText(text));
-    const copies = entries.flatMap((entry) => placesOf(storedValue(entry), [], isSecret, entry.kind === "output"));
+    // Providers copy secrets into other attributes of the same object, and those have no mark.
+    const copies = sides.flatMap(({ version, entry, value }) => {
+      const own = createSecretMasker(secrets.difference(searchedTexts(entry, version)));
+      const isSecret = (text: string): boolean =>
+        own.hasSecret(text) || this.#isSecretIn(version)(text) || (isGone && this.#isMarkedTextIn(version)(text));
+      return placesOf(value, [], isSecret, entry.kind === "output");
+    });
     // One version can have a text, such as JSON, where another marks a member.
-    const texts = entries
-      .flatMap((entry) => marked.map(({ steps }) => follow(storedValue(entry), steps)))
+    const texts = sides
+      .flatMap(({ value }) => marked.map(({ steps }) => follow(value, steps)))
       .filter(({ value }) => typeof value === "string" && value !== "");
     return [...[...marked, ...texts].map(({ steps }) => steps), ...copies];
   }
 
-  #hasMarkedText(text: string): boolean {
-    this.#isMarkedText ??= createSecretMasker(new Set(this.#markedEntries().flatMap(markedTexts))).hasSecret;
-    return this.#isMarkedText(text);
+  #markedParts(entry: StateEntry, version: StateContents): readonly Part[] {
+    const today = this.#known.pathsOf?.(entry, storedValue(entry), version) ?? [];
+    return partsAt(entry, [...entry.sensitivePaths, ...entry.concealedPaths, ...today]);
   }
 
   #markedEntries(): readonly StateEntry[] {
@@ -137,6 +158,26 @@ export class HidingRules {
   #objectsIn(block: string): readonly StateObject[] {
     return this.#versions.flatMap((version) => blocksOf(version).get(block) ?? []);
   }
+}
+
+function partsAt(entry: StateEntry, paths: readonly Steps[]): readonly Part[] {
+  const value = storedValue(entry);
+  return paths
+    .filter(([name]) => name === undefined || childrenOf(value).some(([step]) => step === name))
+    .map((steps) => follow(value, steps));
+}
+
+/** The texts whose copies in `entry` the record of its version already lists. */
+function searchedTexts(entry: StateEntry, { marks }: StateContents): ReadonlySet<string> {
+  const parts = marks.isComplete ? partsAt(entry, [...entry.sensitivePaths, ...entry.concealedPaths]) : [];
+  return new Set(parts.flatMap(({ value }) => textsIn(value)));
+}
+
+function holdsOneOf(secrets: readonly unknown[]): (text: string) => boolean {
+  const { hasSecret } = createSecretMasker(secrets.filter((value) => typeof value === "string"));
+  // A sensitive collection also has ordinary texts, such as a region, which are a part of many others.
+  const elements = new Set(secrets.flatMap(textsIn).filter(isUnusual));
+  return (text) => elements.has(text) || hasSecret(text);
 }
 
 /** The objects of a version, by the addresses that dependencies use. */

@@ -3,6 +3,8 @@ import { type Path, plainKey, valueToJson } from "@landform/cty";
 import { isRecord, memoize } from "@landform/diagnostics";
 import type { OutputState, ResourceState, StateFile, StoredObject } from "@landform/state";
 import { parseExactly } from "@landform/state/exact-numbers";
+import { type MarksRecord, marksOfVersion, noRecord } from "../marks/marks-record.js";
+import { noMarks, placesOf, type VersionMarks } from "../marks/version-marks.js";
 import type { Steps } from "./value-parts.js";
 
 interface Entry {
@@ -36,18 +38,29 @@ export interface StateContents {
   readonly entries: ReadonlyMap<string, StateEntry>;
   /** Before Terraform 1.8, a state did not mark what a provider's schema calls sensitive. */
   readonly hasSchemaMarks: boolean;
-  /** The marks beside the state were recorded for this very version, so they also have what comes from a copy. */
-  readonly hasCompleteMarks?: boolean;
+  /** What the record beside the state says about this very version. */
+  readonly marks: VersionMarks;
 }
 
-export const noContents: StateContents = { entries: new Map(), hasSchemaMarks: true };
+export const noContents: StateContents = {
+  entries: new Map(),
+  hasSchemaMarks: true,
+  marks: { ...noMarks, isComplete: true },
+};
 
-export function contentsOf({ terraformVersion, state }: StateFile): StateContents {
+export function contentsOf(file: StateFile, record: MarksRecord = noRecord): StateContents {
+  const { terraformVersion, state } = file;
+  // Without a lineage, nothing ties a file to a version.
+  const marks = file.lineage === "" ? { ...record.latest, isComplete: false } : marksOfVersion(record, file);
   const [major = 0, minor = 0] = terraformVersion.split(".").map(Number);
-  const entries = [...[...state.resources.values()].flatMap(objectsOf), ...Array.from(state.outputs, outputOf)];
+  const entries = [
+    ...[...state.resources.values()].flatMap((resource) => objectsOf(resource, marks)),
+    ...Array.from(state.outputs, ([name, output]) => outputOf(name, output, marks)),
+  ];
   return {
     entries: new Map(entries.map((entry) => [entry.address, entry])),
     hasSchemaMarks: major > 1 || (major === 1 && minor >= 8),
+    marks,
   };
 }
 
@@ -62,7 +75,7 @@ const parsed = memoize(({ kind, json }: StateEntry) => {
   return { value: Object.fromEntries(Object.entries(value).map(([name, each]) => [name, withoutType(each)])) };
 });
 
-function outputOf([name, { value, sensitive, concealed }]: readonly [string, OutputState]): StateOutput {
+function outputOf(name: string, { value, sensitive }: OutputState, marks: VersionMarks): StateOutput {
   const json = valueToJson(value, value.type);
   return {
     kind: "output",
@@ -70,11 +83,14 @@ function outputOf([name, { value, sensitive, concealed }]: readonly [string, Out
     address: `output.${name}`,
     json: typeof json === "string" ? json : "null",
     sensitivePaths: sensitive ? [[]] : [],
-    concealedPaths: concealed ? [[]] : [],
+    concealedPaths: marks.outputs.has(name) ? [[]] : [],
   };
 }
 
-function objectsOf({ module, resource, provider, instances }: ResourceState): readonly StateObject[] {
+function objectsOf(
+  { module, resource, provider, instances }: ResourceState,
+  marks: VersionMarks,
+): readonly StateObject[] {
   return [...instances].flatMap(([key, { current, deposed }]) => {
     const instance = { module, resource, key };
     const objectOf = (object: StoredObject, suffix: string): StateObject => ({
@@ -84,7 +100,7 @@ function objectsOf({ module, resource, provider, instances }: ResourceState): re
       provider: provider.provider,
       json: object.attributesJson ?? JSON.stringify(object.attributesFlat ?? {}),
       sensitivePaths: object.sensitivePaths.map(stepsOf),
-      concealedPaths: (object.concealed ?? []).map(({ path }) => stepsOf(path)),
+      concealedPaths: placesOf(marks, instance).map(({ steps }) => steps),
       isTainted: object.status === "tainted",
       dependencies: object.dependencies,
     });

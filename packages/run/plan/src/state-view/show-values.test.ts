@@ -1,6 +1,7 @@
 import { dialects } from "@landform/dialect";
 import { readStateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
+import { noMarks } from "../marks/version-marks.js";
 import { compareStates } from "./compare-states.js";
 import type { KnownSecrets } from "./hiding-rules.js";
 import { contentsOf, noContents, type StateContents } from "./read-state.js";
@@ -242,8 +243,8 @@ it.each([
 describe("a current output, with ? for what is hidden", () => {
   const copying = (input: unknown): Version => ({ ...holder, attributes: { input, output: input } });
 
-  function shown(version: Version, output: object, hasCompleteMarks = false): readonly string[] {
-    const state = { ...stateOf({ ...version, outputs: { o: output } }), hasCompleteMarks };
+  function shown(version: Version, output: object, isComplete = false): readonly string[] {
+    const state = { ...stateOf({ ...version, outputs: { o: output } }), marks: { ...noMarks, isComplete } };
     const viewer = new StateViewer([], state, nothing);
     const outputs = [...state.entries.values()].filter(({ kind }) => kind === "output");
     return outputs.flatMap((each) => viewer.values(each)).map(({ text }) => text ?? "?");

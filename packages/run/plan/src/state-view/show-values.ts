@@ -5,11 +5,13 @@ import { HidingRules, type KnownSecrets } from "./hiding-rules.js";
 import { type StateContents, type StateEntry, storedValue } from "./read-state.js";
 import { childrenOf, formatSteps, isEmpty, type Steps, textOf } from "./value-parts.js";
 
-type HidingReason = "sensitive" | "oldRelease" | "derived" | "unmarked";
+type HidingReason = "sensitive" | "oldRelease" | "derived" | "unmarked" | "lostRecord";
 
 const notes: Readonly<Record<Exclude<HidingReason, "sensitive">, string>> = {
   oldRelease: "Attributes are hidden, because a state from a release before 1.8 does not mark all of its secrets.",
   derived: "Some values are hidden, because they may come from a remote state's secret or from a copy of a secret.",
+  lostRecord:
+    "Values are hidden, because the record of which ones come from secrets cannot be read, or no longer goes back so far.",
   unmarked: "Values are hidden, because a workspace's sensitive variables leave no marks in its state.",
 };
 
@@ -49,27 +51,27 @@ type Hiding = (steps: Steps) => HidingReason | undefined;
 interface Doubts {
   readonly isOld: boolean;
   readonly isDerived: boolean;
+  readonly isLost: boolean;
 }
 
 /** The only way from the values of stored versions to a page or a terminal. */
 export class StateViewer {
   readonly #rules: HidingRules;
-  /** A run's log shows what is computed from `known.values`, so the current version need not hide all that depends on them. */
-  readonly #rulesOfMarks: HidingRules;
   readonly #current: StateContents;
   readonly #hidesAll: boolean;
+  readonly #showsAll: boolean;
 
   /** What one of the `shown` versions or the `current` one marks is hidden in all of them. */
   constructor(shown: readonly StateContents[], current: StateContents, known: KnownSecrets) {
     this.#rules = new HidingRules(shown, current, known);
-    this.#rulesOfMarks = new HidingRules(shown, current, { ...known, values: [] });
     this.#current = current;
     this.#hidesAll = known.hidesAll === true;
+    this.#showsAll = known.showsAll === true;
   }
 
   /** Without the keys that come from secrets. */
   address(entry: StateEntry, version = this.#current): string {
-    if (entry.kind === "output") return entry.address;
+    if (entry.kind === "output" || this.#showsAll) return entry.address;
     const { module, resource, key } = entry.instance;
     const calls = module.map((call) => [call.key, `module.${call.name}`] as const);
     return [...calls, [key, `${resource.type}.${resource.name}`] as const]
@@ -80,7 +82,7 @@ export class StateViewer {
   /** Of an entry of the current version, in the order of their paths, without the attributes that are null or empty. */
   values(entry: StateEntry): readonly ShownValue[] {
     const isOutput = entry.kind === "output";
-    const hiding = isOutput ? this.#outputHiding(entry) : this.#objectHiding(entry);
+    const hiding = isOutput ? this.#outputHiding(entry) : this.#hiding(entry, this.#doubts(entry, [this.#current]));
     return partsOf(storedValue(entry), [], hiding)
       .filter(({ value }) => isOutput || !isEmpty(value))
       .map(({ shown }) => shown);
@@ -93,16 +95,11 @@ export class StateViewer {
   }
 
   #compare({ entry, from, to }: Difference): readonly ValueChange[] {
-    const versions = [from, to].filter(({ entries }) => entries.has(entry.address));
-    const hiding = this.#hiding(entry, {
-      isOld: !versions.every(({ hasSchemaMarks }) => hasSchemaMarks),
-      isDerived: versions.some((version) =>
-        this.#rules.isDerived(version.entries.get(entry.address) ?? entry, version),
-      ),
-    });
+    const hiding = this.#hiding(entry, this.#doubts(entry, [from, to]));
     const index = ({ entries }: StateContents): ReadonlyMap<string, Part> => {
       const side = entries.get(entry.address);
-      const parts = side === undefined ? [] : partsOf(storedValue(side), [], hiding);
+      const isPrinted = side !== undefined && !this.#hidesAll && this.#rules.isPrintedOutput(side);
+      const parts = side === undefined ? [] : partsOf(storedValue(side), [], isPrinted ? () => undefined : hiding);
       return new Map(parts.filter(({ value }) => !isEmpty(value)).map((part) => [part.shown.path, part]));
     };
     const [old, next] = [index(from), index(to)];
@@ -114,25 +111,32 @@ export class StateViewer {
 
   /** The API gives out today's outputs, so only a known secret hides one, whichever release has written it. */
   #outputHiding(output: StateEntry): Hiding {
-    const hiding = this.#hiding(output, { isOld: false, isDerived: false });
+    const hiding = this.#hiding(output, { isOld: false, isDerived: false, isLost: this.#current.marks.isLost });
     const fromCopies = new Set(this.#rules.pathsFromCopies(output).map(formatSteps));
     return (steps) => (fromCopies.has(formatSteps(steps)) ? "sensitive" : hiding(steps));
   }
 
-  #objectHiding(object: StateEntry): Hiding {
-    return this.#hiding(object, {
-      isOld: !this.#current.hasSchemaMarks,
-      isDerived: this.#rulesOfMarks.isDerived(object, this.#current),
+  #doubts({ address }: StateEntry, versions: readonly StateContents[]): Doubts {
+    const sides = versions.flatMap((version) => {
+      const entry = version.entries.get(address);
+      return entry === undefined ? [] : { entry, version };
     });
+    return {
+      isOld: sides.some(({ version }) => !version.hasSchemaMarks),
+      isDerived: sides.some(({ entry, version }) => this.#rules.isDerived(entry, version)),
+      isLost: sides.some(({ version }) => version.marks.isLost),
+    };
   }
 
-  #hiding({ address, kind }: StateEntry, { isOld, isDerived }: Doubts): Hiding {
+  #hiding({ address, kind }: StateEntry, { isOld, isDerived, isLost }: Doubts): Hiding {
     const depthOfNames = kind === "output" ? 0 : 1;
+    if (this.#showsAll) return () => undefined;
     if (this.#hidesAll) return (steps) => (steps.length === depthOfNames ? "unmarked" : undefined);
     const secret = new Set(this.#rules.secretPaths(address).map(formatSteps));
     return (steps) => {
       if (secret.has(formatSteps(steps))) return "sensitive";
       if (steps.length !== depthOfNames) return undefined;
+      if (isLost) return "lostRecord";
       if (isOld && steps[0] !== "id") return "oldRelease";
       return isDerived ? "derived" : undefined;
     };

@@ -1,15 +1,20 @@
 import { isDeepStrictEqual } from "node:util";
-import { markedByCode } from "@landform/analysis";
+import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import { type IsNewlyMarked, markedByCode } from "@landform/analysis";
 import { valueToJson } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import {
   type Difference,
   type KnownSecrets,
   placesMatching,
+  type StateContents,
   type StateObject,
   StateViewer,
 } from "@landform/plan/state-view";
 import { type BlockSchema, sensitiveNames } from "@landform/schema";
+import type { State } from "@landform/state";
 import { parseExactly } from "@landform/state/exact-numbers";
+import { marksOf } from "../other-states.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import type { VersionReader } from "./version-reader.js";
@@ -21,20 +26,21 @@ interface ViewerOptions {
 
 /** A viewer that also hides what today's code, providers and remote states mark. Call `findReceivedSecrets` first. */
 export async function viewerFor(
-  { project, current, history }: VersionReader,
+  { project, current, history, session }: VersionReader,
   differences: readonly Difference[],
   { showsValues }: ViewerOptions,
 ): Promise<StateViewer> {
   const hidesAll = history.hasUnmarkedSecrets === true;
   const providers = differences.flatMap(({ entry }) => (entry.kind === "output" ? [] : entry.provider));
   const schemas = await SchemaCatalog.load(project, showsValues && !hidesAll ? providers : []);
-  const { root, otherStates, stateReads } = project;
+  const { root, stateReads } = project;
   const versions = differences.flatMap(({ from, to }) => [from, to]);
   return new StateViewer(versions, current.contents, {
     hidesAll,
+    showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
-    pathsOf: markedToday(project, schemas),
-    isKey: (key, block) => (otherStates?.marks?.shownKey(key, block, root) ?? key) !== key,
+    pathsOf: markedToday(project, schemas, session.manager.state),
+    isKey: (key, block) => (marksOf(project)?.shownKey(key, block, root) ?? key) !== key,
     isPlainRead(reader, names) {
       const [today, outputs] = [current.contents.entries.get(reader.address), stateReads.get(reader.address)];
       if (today?.kind !== "data" || outputs === undefined) return false;
@@ -59,21 +65,29 @@ function sourceOf({ json }: StateObject): unknown {
   return [backend, config, workspace ?? "default"];
 }
 
-/** Data sources are left out: OpenTofu stores none of their schemas' marks, although it passes them on. */
-function markedToday({ root, otherStates }: Project, schemas: SchemaCatalog): KnownSecrets["pathsOf"] {
+/**
+ * In a version with a record, the code counts only where it has been marked since. Data sources are left out: OpenTofu stores
+ * none of their schemas' marks, although it passes them on.
+ */
+function markedToday(project: Project, schemas: SchemaCatalog, state: State): NonNullable<KnownSecrets["pathsOf"]> {
+  const { root, otherStates } = project;
   const code = markedByCode(root, otherStates?.secrets(), (each) =>
     sensitiveNames(schemas.blockOf(each.provider, each)),
   );
-  return (entry, value) => {
+  const newlyMarkedIn = memoize(
+    ({ marks }: StateContents): IsNewlyMarked =>
+      (marks.isComplete ? marksOf(project)?.newlyMarked(root, state, marks.code) : undefined) ?? (() => true),
+  );
+  return (entry, value, version) => {
     if (entry.kind === "data") return [];
-    const places =
-      entry.kind === "output"
-        ? code.inOutput(entry.name)
-        : [
-            ...code.inResource(entry.instance),
-            ...sensitivePlaces(schemas.blockOf(entry.provider, entry.instance.resource)),
-          ];
-    return places.flatMap((names) => placesMatching(value, names));
+    const isNew = newlyMarkedIn(version);
+    const matching = (names: readonly string[]) => placesMatching(value, names);
+    if (entry.kind === "output") return isNew(entry.address) ? code.inOutput(entry.name).flatMap(matching) : [];
+    const block = formatConfigResource(configResourceOf(entry.instance));
+    return [
+      ...code.inResource(entry.instance).filter(([argument]) => isNew(block, argument)),
+      ...sensitivePlaces(schemas.blockOf(entry.provider, entry.instance.resource)),
+    ].flatMap(matching);
   };
 }
 

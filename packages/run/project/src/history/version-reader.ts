@@ -1,8 +1,8 @@
+import { decodeRecord, type MarksRecord } from "@landform/plan/marks";
 import { contentsOf, noContents, type StateContents } from "@landform/plan/state-view";
 import { type HistoryResult, historyProblem, type StateFile } from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
 import { readPushedState } from "../operations/push-state.js";
-import { withRecordedMarks } from "../other-states.js";
 import type { Project } from "../project.js";
 import type { History, Version } from "../state/local-history.js";
 import type { StateSession } from "../state/state-session.js";
@@ -21,12 +21,14 @@ export class VersionReader {
   readonly history: History;
   readonly current: ReadVersion & { readonly contents: StateContents };
   readonly progress = { versions: 0, bytes: 0 };
+  readonly #record: MarksRecord;
   readonly #serials = new Map<string, Promise<HistoryResult<number | undefined>>>();
 
   constructor(project: Project, session: StateSession) {
     this.project = project;
     this.session = session;
     this.history = session.history ?? noHistory(backendBlock(project)?.type ?? "local");
+    this.#record = decodeRecord(session.marks.text);
     const { stored, storedBytes } = session.manager;
     this.current = { id: "current", size: storedBytes, serial: stored?.serial, contents: this.#contentsOf(stored) };
   }
@@ -59,9 +61,7 @@ export class VersionReader {
   }
 
   #contentsOf(file: StateFile | undefined): StateContents {
-    return file === undefined
-      ? noContents
-      : contentsOf({ ...file, state: withRecordedMarks(file.state, this.project) });
+    return file === undefined ? noContents : contentsOf(file, this.#record);
   }
 }
 

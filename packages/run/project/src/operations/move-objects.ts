@@ -2,6 +2,7 @@ import type { Target } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
 import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
 import type { SavedState } from "../state/errored-state.js";
+import { markedFileOf } from "../state/save-with-marks.js";
 import type { StateSession } from "../state/state-session.js";
 import { type MoveOwners, unprotectedByMove } from "./rules-of-states.js";
 
@@ -27,7 +28,7 @@ export async function moveObjects(
   const { moves } = result;
   if (dryRun) return { moves, diagnostics: [] };
   // The destination is saved first, so that a failure leaves the objects in both states rather than in neither.
-  const added = await to.saveEdit(result.to);
+  const added = await to.saveEdit(result.to, from === to ? [] : [markedFileOf(from)]);
   if (from === to || hasErrors(added.diagnostics)) return { ...added, moves };
   const removed = await from.saveEdit(result.from);
   return { ...removed, moves, diagnostics: [...added.diagnostics, ...removed.diagnostics] };

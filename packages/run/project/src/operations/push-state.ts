@@ -27,13 +27,18 @@ export async function readPushedState(
   return file === undefined ? { kind: "unreadable", message: "no state" } : { kind: "read", file, diagnostics };
 }
 
-/** Replace the stored state. Without `force`, a file with another lineage or an older serial is refused. */
+/**
+ * Replace the stored state. Without `force`, a file with another lineage or an older serial is refused.
+ * With `isRestore`, it is an earlier version of this state, and keeps that version's record of marks.
+ */
 export async function pushState(
   session: StateSession,
   file: StateFile,
   force: boolean,
+  { isRestore = false } = {},
 ): Promise<readonly Diagnostic[]> {
   const { manager } = session;
+  const base = manager.stored;
   const refusal = manager.replace(file, { force: force || session.completesRecovery(file) });
   if (refusal !== undefined) {
     const detail = `${refusal}.\n\nCheck the file and the workspace. With -force, the file replaces the stored state, and objects that it lacks are no longer managed.`;
@@ -47,5 +52,7 @@ export async function pushState(
     raisesSerial: file.serial < storedSerial,
     minimumSerial: exists ? storedSerial + 1 : 0,
   });
-  return [...kept, ...saved];
+  const next = hasErrors(saved) ? undefined : manager.stored;
+  const warnings = next ? await session.marks.afterPush(base, next, isRestore ? file : undefined) : [];
+  return [...kept, ...saved, ...warnings];
 }

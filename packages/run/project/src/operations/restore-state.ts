@@ -69,7 +69,9 @@ export async function restoreCopy(
   // Objects that an interrupted run may have created stay listed.
   const unknown = distinct([...unknownCreatesIn(file.state), ...unknownCreatesIn(manager.state)]);
   const state = withUnknownCreates(file.state, unknown);
-  const saved = dryRun ? [] : await pushState(session, { ...file, state, journal: undefined }, true);
+  const saved = dryRun
+    ? []
+    : await pushState(session, { ...file, state, journal: undefined }, true, { isRestore: true });
   return { value: hasErrors(saved) ? undefined : differences, diagnostics: [...warnings, ...saved] };
 }
 

@@ -2,7 +2,7 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { withoutMarksDeep } from "@landform/cty";
 import { decodeObject, isObjectError, type ResourceState, type State } from "@landform/state";
 import { isReadOnlyMode } from "@landform/system";
-import type { MarkedPlan } from "../other-states.js";
+import { type MarkedPlan, marksOf } from "../other-states.js";
 import type { Project } from "../project.js";
 
 /**
@@ -28,9 +28,10 @@ export async function assumeReceivedSecrets(
  * remote state that is removed, not targeted or read during the apply, and showing a saved plan reads none.
  */
 export async function findUnreadSecrets(project: Project, plan: MarkedPlan): Promise<void> {
-  if (!isReadOnlyMode(project.env)) return;
-  await completeReads(unreadStates(project, plan.previousRunState), project, "read");
-  project.otherStates?.marks?.concealRemovedKeys(plan);
+  const marks = marksOf(project);
+  const isReadOnly = isReadOnlyMode(project.env);
+  if (isReadOnly) await completeReads(unreadStates(project, plan.previousRunState), project, "read");
+  if (isReadOnly || marks?.hasLostRecord === true) marks?.concealRemovedKeys(plan);
 }
 
 /** The remote states in `state` that this process has not read. */

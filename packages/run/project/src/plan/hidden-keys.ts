@@ -9,29 +9,30 @@ import type { EngineEvent } from "@landform/engine";
 import type { PlanDocument } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
 import type { ReviewedPlan } from "@landform/plan-view/review";
+import { type MarkedProject, marksOf } from "../other-states.js";
 import type { Project } from "../project.js";
 
 // Terraform drops sensitivity between states, so another root's secret can be a `for_each` key. An address carries no
 // marks, so views replace such keys with numbered placeholders.
 
-type KeyedProject = Pick<Project, "root" | "otherStates">;
+type KeyedProject = Pick<Project, "root"> & MarkedProject;
 
 /** Replace the secret keys of the addresses in a text. */
-export function hideKeys(text: string, { root, otherStates }: KeyedProject): string {
-  const marks = otherStates?.marks;
+export function hideKeys(text: string, project: KeyedProject): string {
+  const marks = marksOf(project);
   if (marks === undefined || !text.includes('["')) return text;
   // A string key in brackets, and the `TYPE.NAME` or `module.NAME` before it. Too slow to create at start-up.
   const keyAfterBlock = /((?<![\p{L}\d_-])[\p{L}\d_-]+\.[\p{L}\d_-]+)?\[("(?:[^"\\\n]|\\.)*")\]/gu;
   return text.replace(keyAfterBlock, (whole, block: string | undefined, quoted: string) => {
     const key = unquote(quoted);
-    const shown = marks.shownKey(key, block ?? "", root);
+    const shown = marks.shownKey(key, block ?? "", project.root);
     return shown === key ? whole : `${block ?? ""}["${shown}"]`;
   });
 }
 
 export function hideKeysInEvent(event: EngineEvent, project: KeyedProject): EngineEvent {
-  const { root, otherStates } = project;
-  const marks = otherStates?.marks;
+  const { root } = project;
+  const marks = marksOf(project);
   if (marks === undefined) return event;
   if (event.kind === "waveStart") {
     const shown = (text: string): string => hideKeys(text, project);
@@ -75,7 +76,7 @@ function hideKeysInExtra(extra: DiagnosticExtra, project: KeyedProject): Diagnos
 }
 
 export function hasHiddenKeys({ changes, drift, deferred }: Plan, project: KeyedProject): boolean {
-  if (project.otherStates?.marks === undefined) return false;
+  if (marksOf(project) === undefined) return false;
   const addresses = [...changes, ...drift, ...deferred.map(({ change }) => change)]
     .flatMap(({ address, previousAddress }) => [address, previousAddress])
     .map((address) => formatAbsResourceInstance(address));
@@ -85,7 +86,7 @@ export function hasHiddenKeys({ changes, drift, deferred }: Plan, project: Keyed
 
 /** Replace the secret keys in every string of plain data. */
 export function hideKeysIn<Data>(data: Data, project: KeyedProject): Data {
-  const shownKey = (key: string): string => project.otherStates?.marks?.shownKey(key, "", project.root) ?? key;
+  const shownKey = (key: string): string => marksOf(project)?.shownKey(key, "", project.root) ?? key;
   // A reference writes a key as an attribute if it can.
   const hide = (text: string): string =>
     hideKeys(text, project).replace(/\.([\p{L}\d_-]+)/gu, (step, name: string) => {
@@ -114,7 +115,7 @@ export function hideKeysInChanges<Document extends Changes>(
       ...(previous_address && { previous_address: hideKeys(previous_address, project) }),
       ...(module_address && { module_address: hideKeys(module_address, project) }),
       ...(typeof index === "string" && {
-        index: project.otherStates?.marks?.shownKey(index, `${type}.${name}`, project.root) ?? index,
+        index: marksOf(project)?.shownKey(index, `${type}.${name}`, project.root) ?? index,
       }),
     };
     originals?.set(hidden, change);

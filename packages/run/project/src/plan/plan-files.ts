@@ -22,7 +22,10 @@ import {
 import { isEncryptionProblem } from "@landform/state";
 import { ruleTexts } from "../dialect-choice/misplaced-rules.js";
 import { encryptionOfDirectory } from "../encryption-of-directory.js";
+import { hasConcealedReads } from "../marks/holds-secret.js";
+import { keepMarks } from "../marks/keep-marks.js";
 import { openProject } from "../open-project.js";
+import { marksOf } from "../other-states.js";
 import { changedPrograms } from "../programs/lazy-programs.js";
 import { type Project, withBackend } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
@@ -65,13 +68,15 @@ export async function encodeProjectPlan(
   const { value: encryption, diagnostics } = await project.encryption();
   if (encryption === undefined) return failed(...diagnostics);
   const schemas = await SchemaCatalog.load(project, providersIn(plan));
+  // The file has no other place for the secrets that data sources have returned.
+  const marks = hasConcealedReads(plan.priorState) ? await keepMarks(project, plan.origin) : marksOf(project);
   const content = {
     plan: { ...plan, ...pendingChecks(plan) },
     lineage: plan.origin.lineage,
     serial: plan.origin.serial,
     fingerprints: fingerprintsOfOrigin(plan.origin),
     recovery: plan.origin.recovery,
-    marks: project.otherStates?.marks?.forSavedPlan(plan.origin) ?? plan.origin.marks,
+    marks: marks?.forSavedPlan(plan) ?? plan.origin.marks,
     checkout: plan.origin.checkout,
     isRound: plan.origin.isRound,
     hasUsualPaths: plan.origin.hasUsualPaths,

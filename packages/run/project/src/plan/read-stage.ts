@@ -103,7 +103,7 @@ async function readBaseState(
   const backend = await backendOfBase(project, stage, declared);
   if (backend.value === undefined) return { ...backend, value: undefined };
   // The marks of this state are not those of the stage.
-  const { otherStates: _, ...common } = project;
+  const { otherStates: _, ownMarks: __, ...common } = project;
   const base: Project = {
     ...common,
     workspace: declared.workspace,

@@ -13,8 +13,9 @@ function planOf(members) {
   return { mode: "normal", origin: {}, ...empty, ...members };
 }
 
-function projectOf({ mode = "1", mayHold = true, lacksRecord = false } = {}) {
-  const marks = { lacksRecord, mayHoldUnmarkedSecrets: () => mayHold };
+function projectOf({ mode = "1", mayHold = true, takesSecret = false, isLost = false } = {}) {
+  const doubts = { isLost, takesSecret, canReadSecret: !isLost, hasSecretInput: true };
+  const marks = { doubtsAbout: () => (mayHold ? doubts : undefined) };
   return { env: { LANDFORM_READ_ONLY: mode }, otherStates: { marks } };
 }
 
@@ -26,12 +27,13 @@ it.each([
   { title: "a record, or no secret", project: projectOf({ mayHold: false }), isPublished: true },
   { title: "a root that follows no secrets", project: { env: { LANDFORM_READ_ONLY: "1" } }, isPublished: true },
   { title: "a root without marks", project: { ...projectOf(), otherStates: {} }, isPublished: true },
+  { title: "a record that cannot be used", project: projectOf({ mode: "0", isLost: true }), want: "cannot be read" },
   { title: "a test", project: projectOf(), origin: undefined },
-  { title: "a terminal outside the mode", project: projectOf({ mode: "0", lacksRecord: true }) },
+  { title: "a terminal outside the mode", project: projectOf({ mode: "0", takesSecret: true }) },
   { title: "an unused secret outside the mode", project: projectOf({ mode: "0" }), isPublished: true },
   {
     title: "a page outside the mode",
-    project: projectOf({ mode: "0", lacksRecord: true }),
+    project: projectOf({ mode: "0", takesSecret: true }),
     isPublished: true,
     want: "takes a secret",
   },
@@ -43,7 +45,7 @@ it.each([
 
 it("leaves a plan without old values as it is", () => {
   const plan = planOf({ changes: [creation] });
-  expect(shownPlan(plan, projectOf({ lacksRecord: true }), { isPublished: true })).toEqual({ plan });
+  expect(shownPlan(plan, projectOf({ takesSecret: true }), { isPublished: true })).toEqual({ plan });
 });
 
 it("hides the old value of a deferred change", () => {

@@ -1,14 +1,15 @@
-// Nothing in a state tells a copy of another root's secret from ordinary text. Only the record of marks does, so without
-// that record, any old value may be a secret. This file decides which views then hide them.
+// Nothing in a state tells a value that was computed from a secret from ordinary text. Only the record of marks does, so
+// without that record, an old value may be a secret. This file decides which views then hide which of them.
 
 import { attributeStep, markAtPaths, type Value } from "@landform/cty";
 import { hasOldValues, hideOldValues, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { isReadOnlyMode } from "@landform/system";
-import type { SavedMarks } from "../other-states.js";
+import { type Doubts, type MarkedProject, marksOf, type SavedMarks } from "../other-states.js";
 import type { Project } from "../project.js";
+import { doubtfulChanges } from "./doubtful-changes.js";
 import { concealRemovedOutputs } from "./removed-outputs.js";
 
-export type ViewedProject = Pick<Project, "otherStates"> & Partial<Pick<Project, "env" | "root">>;
+export type ViewedProject = MarkedProject & Partial<Pick<Project, "env" | "root">>;
 
 /** The plan of a test has no `origin`: its state has never been stored, so it has lost no marks. */
 type ViewedPlan = Plan & { readonly origin?: SavedMarks };
@@ -22,28 +23,42 @@ export interface ShownPlan {
 
 /** What every view shows of `plan`. Comments and pages are published, so they hide old values outside read-only mode too. */
 export function shownPlan(given: ViewedPlan, project: ViewedProject, { isPublished = false } = {}): ShownPlan {
+  const doubts = doubtsAbout(given, project);
+  const isRecorded = doubts === undefined && given.origin?.marks !== undefined && marksOf(project) !== undefined;
+  if (isRecorded) return { plan: given };
   const plan = concealRemovedOutputs(given, project);
-  if (guardsOldValues(plan, project) && showsOldValues(plan))
-    return { plan: { ...hideOldValues(plan), drift: plan.drift.map(hideDrift) }, note: readOnlyNote };
-  if (isPublished && project.otherStates?.marks?.lacksRecord === true && hasOldValues(plan))
-    return { plan: hideOldValues(plan), note: publishedNote };
-  return { plan };
+  if (doubts === undefined) return { plan };
+  const isStrict = doubts.isLost || (isReadOnlyMode(project.env) && doubts.canReadSecret);
+  if (!isStrict && !(isPublished && doubts.takesSecret)) return { plan };
+  const isDoubtful = doubts.isLost || doubts.hasSecretInput ? () => true : doubtfulChanges(plan, project.root);
+  const { changes, drift, deferred } = plan;
+  const doubtful = [...changes, ...deferred.map(({ change }) => change), ...drift].filter(isDoubtful);
+  if (!hasOldValues({ ...plan, changes: doubtful, drift: [] })) return { plan };
+  const hidden = hideOldValues(plan, isDoubtful);
+  if (!isStrict) return { plan: hidden, note: publishedNote };
+  return {
+    plan: { ...hidden, drift: drift.map((each) => (isDoubtful(each) ? hideDrift(each) : each)) },
+    note: doubts.isLost ? lostNote : readOnlyNote,
+  };
 }
 
 /** Whether the JSON document of `plan`, which cannot hide a value, has old values that read-only mode must not print. */
 export function documentHasOldValues(plan: ViewedPlan, project: ViewedProject): boolean {
   // The document includes the prior state, and so the objects that a partial plan has not compared with the code.
   const isPartial = plan.mode === "refresh-only" || plan.targets.length + plan.excludes.length > 0;
-  return guardsOldValues(plan, project) && (isPartial || showsOldValues(plan));
+  const doubts = isReadOnlyMode(project.env) ? doubtsAbout(plan, project) : undefined;
+  return doubts !== undefined && (doubts.isLost || doubts.canReadSecret) && (isPartial || showsOldValues(plan));
 }
 
 const readOnlyNote =
   "Old values are hidden, because this root can read a secret and its state has no record of where that went. The next apply writes the record.";
 const publishedNote =
   "Old values are hidden, because this root takes a secret and its state has no record of where that went. The next apply writes the record.";
+const lostNote =
+  "Old values are hidden, because the record of which ones come from secrets cannot be read. Use credentials that may read it. If it is damaged, the next apply replaces it.";
 
-function guardsOldValues({ origin }: ViewedPlan, { env, otherStates }: ViewedProject): boolean {
-  return isReadOnlyMode(env) && origin !== undefined && otherStates?.marks?.mayHoldUnmarkedSecrets(origin) === true;
+function doubtsAbout({ origin }: ViewedPlan, project: ViewedProject): Doubts | undefined {
+  return origin && marksOf(project)?.doubtsAbout(origin);
 }
 
 function showsOldValues(plan: Plan): boolean {

@@ -1,7 +1,9 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import type { AppliedState } from "../other-states.js";
+import { holdsSecret } from "../marks/holds-secret.js";
+import { keepMarks } from "../marks/keep-marks.js";
+import { type AppliedState, marksOf } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { saveRefreshed } from "../run-operation.js";
 import type { StateSession } from "../state/state-session.js";
@@ -34,16 +36,19 @@ export async function refreshStep({ plan }: ApprovedPlan, session: StateSession)
   return { ...saved, diagnostics, counts: countApplied().counts };
 }
 
-/** Record which parts of the stored state now come from other roots' secrets. */
+/** Record which parts of the stored state now come from secrets. A root that has none writes nothing. */
 export async function saveMarks(
-  { project: { root, otherStates }, abandon }: PlanRequest,
+  { project, abandon }: PlanRequest,
   hooks: RunHooks,
   session: StateSession,
-  outcome: Pick<AppliedState, "plan" | "state" | "hasFailed">,
+  outcome: Pick<AppliedState, "plan" | "state" | "isPartial">,
 ): Promise<void> {
   const { stored } = session.manager;
-  if (otherStates?.marks === undefined || stored === undefined || abandon?.aborted) return;
-  const warnings = await session.marks.save(otherStates.marks.afterApply({ ...outcome, root, stored }));
+  if (stored === undefined || abandon?.aborted) return;
+  if (marksOf(project) === undefined && !holdsSecret(outcome.state, outcome.plan.changes)) return;
+  const { lineage, serial } = outcome.plan.origin;
+  const marks = await keepMarks(project, { lineage, serial });
+  const warnings = await session.marks.save(marks.afterApply({ ...outcome, root: project.root, stored }));
   if (warnings.length > 0) hooks.report(warnings, "apply");
 }
 

@@ -17,13 +17,13 @@ import type { PlanRequest, RunHooks } from "./plan-request.js";
  */
 export function maskedHooks(hooks: RunHooks, { project, secrets = [], earlierPlan }: PlanRequest): RunHooks {
   const keyed = project.showSensitive === true ? { root: project.root } : project;
-  if (secrets.length === 0 && project.otherStates === undefined) return hooks;
   const maskerFor = (state: State | undefined, plan: ProjectPlan | undefined): SecretMasker =>
     createSecretMasker(secrets, secrets.length === 0 ? [] : knownAddresses(project.root, state, plan));
   let masker = maskerFor(undefined, earlierPlan);
   const masked = (diagnostics: readonly Diagnostic[]) =>
     diagnostics.map((each) => hideKeysInDiagnostic(maskDiagnostic(each, masker), keyed));
-  const shown = (event: EngineEvent): EngineEvent => maskEvent(hideKeysInEvent(event, keyed), masker);
+  const shown = (event: EngineEvent): EngineEvent =>
+    secrets.length === 0 ? hideKeysInEvent(event, keyed) : maskEvent(hideKeysInEvent(event, keyed), masker);
   const { showPlan } = hooks;
   return {
     ...hooks,

@@ -117,7 +117,7 @@ async function reviewAndApply(
     if (hooks.showUndo) hooks.showUndo(undoCommand, undoLifetime);
     else hooks.report([refreshDropped(undoCommand, undoLifetime)], "apply");
   }
-  await saveMarks(request, hooks, session, { plan, state, hasFailed: hasErrors(found) });
+  await saveMarks(request, hooks, session, { plan, state, isPartial: hasErrors(found) || goal === "refresh" });
   return hasErrors(found)
     ? { kind: "failed", plan, counts, ...(standing && { standing }) }
     : { kind: "applied", project: request.project, plan, state, counts };

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import {
@@ -26,30 +26,38 @@ export function marksFile({ file }: JournalTarget): string {
   return file.replace(/\.\w+$/, ".marks");
 }
 
-/** The value is undefined if there are none, and after a warning. */
-export async function readMarks(places: MarksPlaces): Promise<WithDiagnostics<string | undefined>> {
-  const failed = (reason: string) => ({ value: undefined, diagnostics: [warning("read", reason)] });
-  const read = await readBytes(places);
-  if (read.kind !== "done") return failed(read.message);
-  const { value: bytes } = read;
-  if (bytes === undefined) return { value: undefined, diagnostics: [] };
-  const decrypted = places.encryption && isEncryptedState(bytes) ? await places.encryption.decrypt(bytes) : undefined;
-  if (decrypted && isEncryptionProblem(decrypted)) return failed(decrypted.message);
-  return { value: new TextDecoder().decode(decrypted?.plain ?? bytes), diagnostics: [] };
+/** Stands for a record that exists and cannot be read. It decodes as a damaged one does. */
+export const unreadableMarks = "unreadable\n";
+
+interface ReadMarks extends WithDiagnostics<string | undefined> {
+  /** The side object is listed, and may not be read. The value is that of the file. */
+  readonly isDenied: boolean;
 }
 
-/** Replace the marks, encrypted like the state, or delete them. A failure is a warning. */
-export async function writeMarks(places: MarksPlaces, text: string | undefined): Promise<readonly Diagnostic[]> {
-  const plain = text === undefined ? undefined : Buffer.from(text);
-  const bytes = plain && (await (places.encryption?.encrypt(plain, "compact") ?? plain));
-  if (bytes && isEncryptionProblem(bytes)) return [warning("saved", bytes.message)];
+/** The value is undefined if there are none. */
+export async function readMarks(places: MarksPlaces): Promise<ReadMarks> {
+  const stored = places.listed.includes(marksName) ? await places.sideObjects?.get(marksName) : undefined;
+  const isDenied = stored?.kind === "denied";
+  const failed = (reason: string) => ({ value: unreadableMarks, isDenied, diagnostics: [warning("read", reason)] });
+  const read = stored === undefined || isDenied ? readFile(places) : stored;
+  if (read.kind !== "done") return failed(read.message);
+  const { value: bytes } = read;
+  if (bytes === undefined) return { value: undefined, isDenied, diagnostics: [] };
+  const decrypted = places.encryption && isEncryptedState(bytes) ? await places.encryption.decrypt(bytes) : undefined;
+  if (decrypted && isEncryptionProblem(decrypted)) return failed(decrypted.message);
+  return { value: new TextDecoder().decode(decrypted?.plain ?? bytes), isDenied, diagnostics: [] };
+}
+
+/** Replace the marks, encrypted like the state. A failure is a warning. */
+export async function writeMarks(places: MarksPlaces, text: string): Promise<readonly Diagnostic[]> {
+  const plain = Buffer.from(text);
+  const bytes = await (places.encryption?.encrypt(plain, "compact") ?? plain);
+  if (isEncryptionProblem(bytes)) return [warning("saved", bytes.message)];
   const written = await writeBytes(places, bytes);
   return written.kind === "done" ? [] : [warning("saved", written.message)];
 }
 
-async function readBytes({ sideObjects, listed, target }: MarksPlaces): Promise<StoreResult<Uint8Array | undefined>> {
-  const stored = listed.includes(marksName) ? await sideObjects?.get(marksName) : undefined;
-  if (stored !== undefined && stored.kind !== "denied") return stored;
+function readFile({ target }: MarksPlaces): StoreResult<Uint8Array | undefined> {
   const file = target && marksFile(target);
   try {
     return { kind: "done", value: file && existsSync(file) ? readFileSync(file) : undefined };
@@ -58,18 +66,15 @@ async function readBytes({ sideObjects, listed, target }: MarksPlaces): Promise<
   }
 }
 
-async function writeBytes(
-  { sideObjects, target }: MarksPlaces,
-  bytes: Uint8Array | undefined,
-): Promise<StoreResult<void>> {
-  const stored = await (bytes ? sideObjects?.put(marksName, bytes) : sideObjects?.delete(marksName));
+async function writeBytes({ sideObjects, target }: MarksPlaces, bytes: Uint8Array): Promise<StoreResult<void>> {
+  const stored = await sideObjects?.put(marksName, bytes);
   if (stored !== undefined && stored.kind !== "denied") return stored;
   const file = target && marksFile(target);
   try {
-    if (file && bytes) {
+    if (file) {
       mkdirSync(path.dirname(file), { recursive: true });
       await writeInPlace(file, bytes, { mode: 0o600 });
-    } else if (file) rmSync(file, { force: true });
+    }
     return { kind: "done", value: undefined };
   } catch (error) {
     return { kind: "failed", message: `${file}: ${fileProblem(error)}` };
@@ -77,6 +82,10 @@ async function writeBytes(
 }
 
 function warning(action: "read" | "saved", reason: string): Diagnostic {
-  const detail = `The record of which values come from other roots' secrets cannot be ${action} (${reason}). Until an apply saves it, a plan can show the old value of such a secret.`;
+  const effect =
+    action === "read"
+      ? "Old values are hidden, since any of them may be one."
+      : "Until an apply saves it, a plan can show the old value of such a secret.";
+  const detail = `The record of which values come from secrets cannot be ${action} (${reason}). ${effect}`;
   return { severity: "warning", summary: `Marks of secrets are not ${action}`, detail };
 }

@@ -1,8 +1,17 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { SideObjects, StoreResult } from "@landform/state";
-import { type MarksPlaces, marksName, readMarks, writeMarks } from "./marks-store.js";
+import type { MarksRecord, Version } from "@landform/plan/marks";
+import type { SideObjects, StateFile, StoreResult } from "@landform/state";
+import { type MarksPlaces, marksName, readMarks, unreadableMarks, writeMarks } from "./marks-store.js";
 
-/** The text of a state's `StateMarks` during one session. Failures are warnings. */
+/** A version of a state, and the text of that state's record. */
+export interface MarkedFile {
+  readonly file: StateFile | undefined;
+  readonly marks: string | undefined;
+}
+
+const noVersion: Version = { lineage: "", serial: 0 };
+
+/** The text of a state's record of marks during one session. Failures are warnings. */
 export class SessionMarks {
   #places: MarksPlaces;
   readonly #writesSideObjects: boolean;
@@ -22,18 +31,57 @@ export class SessionMarks {
   async read(
     sideObjects: SideObjects | undefined,
     listed: StoreResult<readonly string[]>,
+    stored: Version = noVersion,
   ): Promise<readonly Diagnostic[]> {
     if (listed.kind === "done") this.#places = { ...this.#places, sideObjects, listed: listed.value };
-    const { value, diagnostics } = await readMarks(this.#places);
+    const { value, isDenied, diagnostics } = await readMarks(this.#places);
     this.#text = value;
+    if (isDenied) {
+      // The file is as good as the side object only if it was written for this very version.
+      const { decodeRecord, marksOfVersion } = await import("@landform/plan/marks");
+      if (!marksOfVersion(decodeRecord(value), stored).isComplete) this.#text = unreadableMarks;
+    }
     return diagnostics;
   }
 
-  /** Replace the text, or delete it. */
   async save(text: string | undefined): Promise<readonly Diagnostic[]> {
-    if (text === this.#text && !this.#isOnlyOnThisMachine) return [];
+    if (text === undefined || (text === this.#text && !this.#isOnlyOnThisMachine)) return [];
     this.#text = text;
     return writeMarks(this.#writesSideObjects ? this.#places : { ...this.#places, sideObjects: undefined }, text);
+  }
+
+  /** Record an edit that has turned `base` into `next`. `others` are the states that it has taken objects from. */
+  async afterEdit(
+    base: StateFile | undefined,
+    next: StateFile,
+    others: readonly MarkedFile[] = [],
+  ): Promise<readonly Diagnostic[]> {
+    if ([this.#text, ...others.map(({ marks }) => marks)].every((text) => text === undefined)) return [];
+    const { carryMarks, decodeRecord, marksOfVersion, withVersion } = await import("@landform/plan/marks");
+    const marked = ({ file, marks }: MarkedFile) => ({
+      state: file?.state ?? { resources: new Map(), outputs: new Map(), checkResults: undefined },
+      marks: marksOfVersion(decodeRecord(marks), file ?? noVersion),
+    });
+    const { marks } = carryMarks(next.state, marked({ file: base, marks: this.#text }), others.map(marked));
+    return this.#update((record) => withVersion(record, base ?? noVersion, next, marks));
+  }
+
+  /** Record that `next` has replaced `base`. It takes the marks of the version that it restores. A pushed file has none. */
+  async afterPush(base: Version | undefined, next: Version, restored?: Version): Promise<readonly Diagnostic[]> {
+    if (this.#text === undefined) return [];
+    const { marksOfVersion, withPushedVersion, withVersion } = await import("@landform/plan/marks");
+    return this.#update((record) =>
+      restored === undefined
+        ? withPushedVersion(record, next)
+        : withVersion(record, base ?? noVersion, next, marksOfVersion(record, restored)),
+    );
+  }
+
+  async #update(change: (record: MarksRecord) => MarksRecord): Promise<readonly Diagnostic[]> {
+    const { decodeRecord, encodeRecord, isUnusable } = await import("@landform/plan/marks");
+    const record = decodeRecord(this.#text);
+    const changed = isUnusable(record) ? record : change(record);
+    return changed === record ? [] : this.save(encodeRecord(changed));
   }
 
   /** The text came from a file, as after `recovery = false`, but other machines could read it from a side object. */

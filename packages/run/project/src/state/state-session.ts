@@ -13,6 +13,7 @@ import {
   unknownCreatesIn,
 } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
+import { readMarksInto } from "../marks/keep-marks.js";
 import type { Project } from "../project.js";
 import type { Assessment } from "./assess-journals.js";
 import { keepErroredState, type SavedState } from "./errored-state.js";
@@ -37,8 +38,9 @@ import {
 import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
+import { saveWithMarks } from "./save-with-marks.js";
 import { SessionCopies, withoutImpliedBackup } from "./session-copies.js";
-import { SessionMarks } from "./session-marks.js";
+import { type MarkedFile, SessionMarks } from "./session-marks.js";
 import { SnapshotWriter } from "./snapshot-writer.js";
 import { readOnlyOptions, type StateOptions } from "./state-options.js";
 import { createsToRecord, type UnknownCreate, unknownCreate, unknownCreatesOf } from "./unknown-creates.js";
@@ -58,7 +60,6 @@ interface SessionParts extends OpenedStore {
  */
 export class StateSession {
   readonly manager: StateManager;
-  /** They are read only for a project with `otherStates`. */
   readonly marks: SessionMarks;
   readonly copies: SessionCopies;
   /** Undefined if this session notes nothing beside the state. */
@@ -135,7 +136,8 @@ export class StateSession {
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
       return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
-    project.otherStates?.marks?.onRead(session.marks.text, session.manager.stored);
+    const { lineage = "", serial = 0 } = session.manager.stored ?? {};
+    await readMarksInto(project, { marks: session.marks.text, lineage, serial });
     return {
       value: session,
       diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
@@ -275,11 +277,11 @@ export class StateSession {
   }
 
   /** Like `save`, after an edit that is no apply. It first keeps the previous state, as the options ask. */
-  async saveEdit(state: State): Promise<SavedState> {
+  async saveEdit(state: State, sources: readonly MarkedFile[] = []): Promise<SavedState> {
     if (isReadOnlyMode(this.#parts.project.env)) return { diagnostics: [changeRefusal] };
     const kept = this.#isClosed ? [] : await this.copies.keep(state);
     if (hasErrors(kept)) return { diagnostics: kept };
-    const saved = await this.save(state);
+    const saved = await saveWithMarks(this, state, sources);
     return { ...saved, diagnostics: [...kept, ...saved.diagnostics] };
   }
 
@@ -334,8 +336,7 @@ export class StateSession {
     }
     await this.copies.noteExisting(listed);
     this.#hasSideObjects = batches.kind === "done";
-    if (project.otherStates?.marks)
-      for (const warning of await this.marks.read(this.#store.sideObjects, listed)) this.#notify(warning);
+    for (const warning of await this.marks.read(this.#store.sideObjects, listed, manager.stored)) this.#notify(warning);
     const status = target === undefined ? "none" : journalStatus(target, project.dialect);
     if (status === "active") this.#unreadJournal = status;
     if (options.recovers === false) return problems;

@@ -132,7 +132,11 @@ describe("a plan", () => {
   const variables = (name) => ({ variables: new Map([[name, stringValue("x")]]) });
   const otherStates = {
     secrets: () => ({ variables: new Set(["received"]), reads: new Map() }),
-    marks: { conceal: (state) => state, shownKey: (key) => (key === "k3y" ? "(sensitive value 1)" : key) },
+    marks: {
+      conceal: (state) => state,
+      doubtsAbout: () => undefined,
+      shownKey: (key) => (key === "k3y" ? "(sensitive value 1)" : key),
+    },
   };
 
   async function secretIn(differences, others) {

@@ -19,7 +19,7 @@ import {
 import { hideConcealed, type Plan } from "@landform/plan";
 import { sensitiveNames } from "@landform/schema";
 import type { State } from "@landform/state";
-import { isEmpty } from "../plan/empty-json.js";
+import { isEmpty } from "../empty-json.js";
 import { hasHiddenKeys } from "../plan/hidden-keys.js";
 import { documentHasOldValues } from "../plan/shown-plan.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";

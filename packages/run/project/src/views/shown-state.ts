@@ -1,11 +1,12 @@
 // A state stores only the marks of its release. These functions restore the others, for display.
 
 import { type ConcealedParts, concealedParts, secretArguments } from "@landform/analysis";
-import { applyPath, originsOf, type PathMarks } from "@landform/cty";
+import { applyPath, attributeStep, concealingMarks, originsOf, type PathMarks } from "@landform/cty";
 import { concealStored, hiddenPaths, isPlainWord, type Plan, secretArgumentMarks, secretPaths } from "@landform/plan";
 import { hasSensitive, sensitiveNames } from "@landform/schema";
 import { decodeObject, isObjectError, type ResourceState, type State, type StoredObject } from "@landform/state";
-import { withRecordedMarks } from "../other-states.js";
+import { isReadOnlyMode } from "@landform/system";
+import { markedSinceRecord, marksOf, withRecordedMarks } from "../other-states.js";
 import type { ViewedProject } from "../plan/shown-plan.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
@@ -32,16 +33,32 @@ export function shownState(stored: State, project: ShownProject, schemas: Schema
 export function concealedState(stored: State, project: ShownProject, schemas: SchemaCatalog): State {
   const state = withSecretArguments(withRecordedMarks(stored, project), project, schemas);
   const parts = partsOf(state, project, schemas);
+  const isLost = marksOf(project)?.hasLostRecord === true;
   const resources = mapValues(state.resources, (resource) => {
     const inArguments = parts?.argumentsOf(resource) ?? [];
     return mapObjects(resource, (object) => {
       // The marks of a remote state name its secret outputs, while the configuration only tells that it has some.
       const isExact = resource.resource.type === "terraform_remote_state" && object.concealed !== undefined;
       const marked = { ...object, concealed: [...(object.concealed ?? []), ...(isExact ? [] : inArguments)] };
-      return { ...object, concealed: concealedIn(marked, resource, schemas) };
+      const concealed = concealedIn(marked, resource, schemas);
+      return { ...object, concealed: isLost ? [...concealed, ...allAttributes(object)] : concealed };
     });
   });
-  return { ...state, resources, outputs: outputsOf(state, project, schemas, parts) };
+  return { ...state, resources, outputs: concealIfRecordIsLost(outputsOf(state, project, schemas, parts), project) };
+}
+
+/** The origin of every stored value while the record of marks cannot be used. */
+export const lostRecord = "a state whose record of secrets cannot be read";
+
+/** For people only. Another root takes the outputs as they are, or the doubt would spread to all that it computes. */
+export function concealIfRecordIsLost(outputs: State["outputs"], project: ViewedProject): State["outputs"] {
+  return marksOf(project)?.hasLostRecord === true ? concealOutputs(outputs, () => lostRecord) : outputs;
+}
+
+function allAttributes({ attributesJson = "{}" }: StoredObject): readonly PathMarks[] {
+  return Object.entries(JSON.parse(attributesJson) ?? {})
+    .filter(([, value]) => value !== null)
+    .map(([name]) => ({ path: [attributeStep(name)], marks: concealingMarks(lostRecord) }));
 }
 
 /** The origins of what a `shownState` hides, although Terraform and OpenTofu would show it. */
@@ -63,16 +80,25 @@ export function concealedOutputs(
   return outputsOf(state, project, schemas, partsOf(state, project, schemas));
 }
 
-/** An output that the configuration has lost has no references to follow, so it is searched for the texts of copies. */
+/**
+ * Without a record, an output that the configuration has lost has no references to follow, so it is searched for the texts
+ * of copies. An edit can have removed the reference too, so read-only mode also searches the outputs that reach no secret.
+ */
 function outputsOf(
   state: State,
-  { root }: ShownProject,
+  project: ShownProject,
   schemas: SchemaCatalog,
   parts: ConcealedParts | undefined,
 ): State["outputs"] {
+  const isRecorded = marksOf(project)?.hasCurrentRecord === true;
+  const searchesEdited = !isRecorded && isReadOnlyMode(project.env);
+  const reached = searchesEdited ? partsOf(state, project, schemas, { ignoresNonsensitive: true }) : undefined;
   let pathsIn: ReturnType<typeof secretPaths> | undefined;
   return concealOutputs(state.outputs, (name, { value }) => {
-    if (root.module.outputs.has(name)) return parts?.outputOrigin(name);
+    const isDeclared = project.root.module.outputs.has(name);
+    const origin = isDeclared ? parts?.outputOrigin(name) : undefined;
+    const isSearched = isDeclared ? searchesEdited && reached?.outputOrigin(name) === undefined : !isRecorded;
+    if (origin !== undefined || !isSearched) return origin;
     pathsIn ??= secretPaths(copiedTexts(state, schemas));
     return pathsIn(value).length > 0 ? "a secret in the state" : undefined;
   });
@@ -131,15 +157,24 @@ function withSecretArguments(state: State, { root }: ShownProject, schemas: Sche
 
 function partsOf(
   state: State,
-  { root, dialect, otherStates }: ShownProject,
+  project: ShownProject,
   schemas: SchemaCatalog,
+  { ignoresNonsensitive = false } = {},
 ): ConcealedParts | undefined {
-  return concealedParts(root, dialect, {
-    received: otherStates?.secrets(),
-    sensitiveNames: (each) => sensitiveNames(schemas.blockOf(each.provider, each)),
-    copies: [...state.resources.values()].flatMap((resource) =>
-      objectsOf(resource).map((object) => ({ address: resource, paths: concealedIn(object, resource, schemas) })),
+  const copies = [...state.resources.values()].flatMap((resource) =>
+    [...resource.instances].flatMap(([key, { current, deposed }]) =>
+      [...(current ? [current] : []), ...deposed.values()].map((object) => ({
+        address: { module: resource.module, resource: resource.resource, key },
+        paths: concealedIn(object, resource, schemas),
+      })),
     ),
+  );
+  return concealedParts(project.root, project.dialect, {
+    received: project.otherStates?.secrets(),
+    sensitiveNames: (each) => sensitiveNames(schemas.blockOf(each.provider, each)),
+    copies,
+    isNewlyMarked: markedSinceRecord(project, state),
+    ignoresNonsensitive,
   });
 }
 

@@ -1,4 +1,5 @@
 import { dialects } from "@landform/dialect";
+import type { MarksRecord } from "@landform/plan/marks";
 import {
   compareStates,
   contentsOf,
@@ -16,7 +17,7 @@ import { dependenciesOf } from "../../store/dependencies.js";
 import { secretsAt } from "../../store/secret-spans.js";
 import { outputsOfState } from "../../store/state-file.js";
 import { findStateVersion, readState } from "../../store/state-versions.js";
-import { readMarks, type StoredMarks } from "../../store/stored-marks.js";
+import { readMarks } from "../../store/stored-marks.js";
 import type { Workspace } from "../../store/workspaces.js";
 
 export interface ViewedVersions {
@@ -41,7 +42,6 @@ export async function viewVersions(
     ...upstream.flatMap((outputs) =>
       Object.values(outputs).flatMap(({ sensitive, value }) => (sensitive ? [value] : [])),
     ),
-    ...(await secretsForPages(database, workspace)),
   ];
   for (const id of new Set([...ids, workspace.stateVersionId])) {
     const [version, content] = await Promise.all([
@@ -54,9 +54,7 @@ export async function viewVersions(
   const versions = [...contents.values()].map((each) => each ?? noContents);
   const viewer = new StateViewer(versions, contents.get(workspace.stateVersionId) ?? noContents, {
     values,
-    isKey: marks.isKey,
-    pathsOf: (entry) =>
-      entry.kind !== "output" ? marks.pathsOf(entry.address) : marks.outputs.includes(entry.name) ? [[]] : [],
+    earlierValues: await secretsForPages(database, workspace),
     isPlainRead(_, names) {
       const sources = upstream.filter((outputs) => names.every((name) => Object.hasOwn(outputs, name)));
       return sources.length > 0 && !sources.flatMap(Object.values).some(({ sensitive }) => sensitive);
@@ -71,9 +69,9 @@ export function changesBetween(viewer: StateViewer, from: StateContents, to: Sta
 }
 
 /** Undefined if the state is encrypted, or has an unknown form. The dialect makes no difference to what pages show. */
-export function parseContents(content: Buffer, marks?: StoredMarks): StateContents | undefined {
+export function parseContents(content: Buffer, marks?: MarksRecord): StateContents | undefined {
   const { value: file } = readStateFile(content, dialects.tofu);
-  return file && { ...contentsOf(file), hasCompleteMarks: marks?.snapshot === `${file.lineage}/${file.serial}` };
+  return file && contentsOf(file, marks);
 }
 
 /** The outputs of each state that the workspace reads. */

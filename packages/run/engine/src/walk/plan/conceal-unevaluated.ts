@@ -26,11 +26,12 @@ interface PlanChanges {
 
 /**
  * An old value is normally hidden with the new one. Deletions and drift have no new value, and an unknown one may not have
- * its marks yet, so for these the secrets are found by following references.
+ * its marks yet, so for these the secrets are found by following references. With a record of marks, that is needed only
+ * for what the code has marked since.
  */
 export function concealUnevaluated(
   planned: PlanChanges,
-  { config, dialect, otherStates }: OperationContext,
+  { config, dialect, otherStates, isNewlyMarked }: OperationContext,
   schemas: Schemas,
   priorState: State,
 ): PlanChanges {
@@ -44,6 +45,7 @@ export function concealUnevaluated(
   const parts = concealedParts(config, dialect, {
     received: otherStates?.secrets(),
     sensitiveNames: namesOf,
+    isNewlyMarked,
     copies: changes.map(({ address, change }) => ({ address, paths: concealedPaths(change.before) })),
   });
   const concealBefore = (
@@ -77,7 +79,7 @@ export function concealUnevaluated(
     const { name, action, after, before } = output;
     if (output.concealed || output.sensitive || action === "no-op" || before.kind === "null") return output;
     const origin = after.kind === "null" || !isWhollyKnown(after) ? parts?.outputOrigin(name) : undefined;
-    const dropped = action === "update" ? droppedBy(output) : undefined;
+    const dropped = action === "update" && isNewlyMarked === undefined ? droppedBy(output) : undefined;
     const origins = priorState.outputs.get(name)?.origins ?? (origin === undefined ? dropped : [origin]);
     return origins === undefined ? output : { ...output, origins };
   };

@@ -1,0 +1,24 @@
+export { carryMarks } from "./carry-marks.js";
+export {
+  isUnusable,
+  type MarksRecord,
+  marksOfVersion,
+  noRecord,
+  withPushedVersion,
+  withVersion,
+} from "./marks-record.js";
+export { decodeRecord, encodeRecord } from "./record-format.js";
+export { concealState, instancesOf, keysIn, placeOf, recordedOrigins } from "./state-marks.js";
+export {
+  codeEntry,
+  digestOf,
+  hasMarks,
+  isMarkedKey,
+  noMarks,
+  objectDigest,
+  outermostPlaces,
+  type Place,
+  placesOf,
+  type Version,
+  type VersionMarks,
+} from "./version-marks.js";

@@ -1,0 +1,117 @@
+import { configResourceOf, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import { concealedPaths, type PathMarks, pathStartsWith } from "@landform/cty";
+import type { Plan } from "@landform/plan";
+import {
+  digestOf,
+  instancesOf,
+  isMarkedKey,
+  keysIn,
+  objectDigest,
+  outermostPlaces,
+  type Place,
+  placeOf,
+  placesOf,
+  recordedOrigins,
+  type VersionMarks,
+} from "@landform/plan/marks";
+import type { State, StoredObject } from "@landform/state";
+import type { AppliedState } from "../other-states.js";
+import { codePlaces } from "./code-places.js";
+import type { SecretSources } from "./secret-sources.js";
+
+/** What was known before an apply. */
+export interface EarlierMarks {
+  /** Those of the version that it has started from. */
+  readonly stored: VersionMarks;
+  /** The copy in a saved plan. Its apply reads no data source again, so only this has their places. */
+  readonly saved: VersionMarks | undefined;
+}
+
+/** The marks of the version that an apply has left. One that has not evaluated everything only adds places. */
+export function appliedMarks(
+  applied: AppliedState,
+  earlier: EarlierMarks,
+  sources: SecretSources | undefined,
+): VersionMarks {
+  const { root, plan, state } = applied;
+  const { stored: old } = earlier;
+  const isWhole = !applied.isPartial && evaluatesAllObjects(plan);
+  const isSecretKey = sources?.keyTest(root);
+  const keys = instancesOf(state)
+    .flatMap(({ address }) => keysIn(address))
+    .filter(({ key, block }) => isSecretKey?.(key, block) === true || (!isWhole && isMarkedKey(old, key)));
+  const outputs = [...state.outputs].flatMap(([name, { concealed, origins }]) => {
+    const kept = isWhole ? undefined : old.outputs.get(name);
+    return concealed || kept ? [[name, concealed ? recordedOrigins(origins) : (kept ?? [])] as const] : [];
+  });
+  const earlierBlocks = blocksIn(plan.previousRunState);
+  const code = codePlaces(root, sources?.received(), state).filter(({ block, entry }) => {
+    return isWhole || old.code.has(entry) || (!earlierBlocks.has(block) && !block.startsWith("output."));
+  });
+  // A run that does not follow the secrets of other states cannot know where they are.
+  const isBlind = sources === undefined && [...state.resources.values()].some(isRemoteState);
+  return {
+    isComplete: (isWhole || old.isComplete) && !isBlind,
+    isLost: !isWhole && old.isLost,
+    objects: objectPlaces(applied, earlier, readPlaces(sources), isWhole && !isBlind),
+    keys: new Set(keys.map(({ key }) => digestOf(key))),
+    outputs: new Map(outputs),
+    code: new Set([...(isWhole ? [] : old.code), ...code.map(({ entry }) => entry)]),
+  };
+}
+
+/** The places of the secret outputs in each remote state, by the digest of its data source. */
+export function readPlaces(sources: SecretSources | undefined): ReadonlyMap<string, readonly Place[]> {
+  const read = [...(sources?.readOutputs() ?? [])].filter(([, outputs]) => outputs.size > 0);
+  return new Map(
+    read.map(([address, outputs]) => [
+      digestOf(address),
+      Array.from(outputs, ([name, origin]) => ({ steps: ["outputs", name], origins: recordedOrigins([origin]) })),
+    ]),
+  );
+}
+
+function objectPlaces(
+  { plan, state }: AppliedState,
+  { stored, saved }: EarlierMarks,
+  read: ReadonlyMap<string, readonly Place[]>,
+  isWhole: boolean,
+): VersionMarks["objects"] {
+  const planned = new Map(
+    plan.changes.flatMap((each) => (each.deposedKey ? [] : [[formatAbsResourceInstance(each.address), each]])),
+  );
+  const objects = instancesOf(state).flatMap(({ address, current, deposed }) => {
+    const { change, previousAddress = address } = planned.get(formatAbsResourceInstance(address)) ?? {};
+    // An unchanged object still carries the marks that were read with the state. Use only the plan's, so that
+    // `nonsensitive` can remove a mark.
+    const applied = change?.action === "no-op" ? [] : (current?.concealed ?? []);
+    const marked = [...applied, ...(change ? concealedPaths(change.after) : [])];
+    const isData = address.resource.mode === "data";
+    const isEvaluated = isWhole && deposed.size === 0 && (change !== undefined || isData);
+    const places = [
+      ...marked.filter((each) => !isInsideSensitive(each, current)).map(placeOf),
+      ...(isEvaluated ? [] : placesOf(stored, previousAddress)),
+      ...(saved && change === undefined ? placesOf(saved, address) : []),
+      ...((isData && read.get(objectDigest(address))) || []),
+    ];
+    return places.length === 0 ? [] : [[objectDigest(address), outermostPlaces(places)] as const];
+  });
+  return new Map(objects);
+}
+
+/** The state hides such a place, and its path could spell out a secret key. */
+function isInsideSensitive({ path }: PathMarks, object: StoredObject | undefined): boolean {
+  return object?.sensitivePaths.some((outer) => outer.length < path.length && pathStartsWith(path, outer)) === true;
+}
+
+function evaluatesAllObjects({ mode, targets, excludes, deferred, invoke }: Plan): boolean {
+  return mode === "normal" && targets.length + excludes.length + deferred.length === 0 && invoke === undefined;
+}
+
+function blocksIn(state: State): ReadonlySet<string> {
+  return new Set(instancesOf(state).map(({ address }) => formatConfigResource(configResourceOf(address))));
+}
+
+function isRemoteState({ resource }: { readonly resource: { readonly type: string } }): boolean {
+  return resource.type === "terraform_remote_state";
+}

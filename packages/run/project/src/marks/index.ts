@@ -1,0 +1,2 @@
+export { MarksKeeper } from "./marks-keeper.js";
+export type { KeyTest, SecretSources } from "./secret-sources.js";
