@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { commandOf, hasFeature } from "@landform/dialect";
+import { commandOf, languageHas, languageOf, withoutLowerBound } from "@landform/dialect";
 import { lostRecord, secretInOutputs } from "@landform/project";
 import type { State } from "@landform/state";
 import type { ViewContext } from "./view-context.js";
@@ -25,7 +25,7 @@ export function hiddenOutputErrors({ dialect }: ViewContext, outputs: State["out
     return [{ severity: "warning", summary: "Outputs are hidden", detail }];
   }
   // These releases see no mark on such a value, and reject the call.
-  const unmark = hasFeature(dialect, "redundantNonsensitiveErrors")
+  const unmark = languageHas(withoutLowerBound(languageOf(dialect)), "redundantNonsensitiveErrors")
     ? ""
     : ", or wrap its value in nonsensitive() if it is no secret";
   const detail = `The list hides ${names.sort().join(", ")}. Add "sensitive = true" to each such output${unmark}, and apply. ${readOne}`;

@@ -64,6 +64,7 @@ export function carryMarks(state: State, own: MarkedState, others: readonly Mark
   const marks = {
     isComplete: [...used].every(({ isComplete }) => isComplete),
     isLost: [...used].some(({ isLost }) => isLost),
+    isOfOlderRelease: [...used].some(({ isOfOlderRelease }) => isOfOlderRelease),
     objects,
     keys: new Set(keys.map(({ key }) => digestOf(key))),
     outputs,

@@ -17,11 +17,12 @@ export interface Span extends SerialRange {
 
 const complete = "record complete";
 const lost = "record lost";
+const older = "record older";
 
 /** Beyond the marks of the latest version, a record keeps this many. */
 const maxEndedSpans = 2000;
 
-export const isSteps = shape.list(shape.either(shape.text, shape.integer));
+export const isSteps: (value: unknown) => value is Place["steps"] = shape.list(shape.either(shape.text, shape.integer));
 
 /** Undefined if no span includes the version. */
 export function marksInSpans(spans: readonly Span[], { lineage, serial }: Version): VersionMarks | undefined {
@@ -38,6 +39,7 @@ export function marksInSpans(spans: readonly Span[], { lineage, serial }: Versio
   return {
     isComplete: !isLost && found.some(({ mark }) => mark === complete),
     isLost,
+    isOfOlderRelease: found.some(({ mark }) => mark === older),
     objects,
     keys: new Set(idsOf("key")),
     outputs: new Map(idsOf("output").map((name) => [name, []])),
@@ -109,10 +111,12 @@ export function spansOf({ lineage, first, last, marks }: Period): readonly Span[
 }
 
 /** The kind of an object's mark is its path, as JSON. */
-function listMarks({ isComplete, isLost, objects, keys, outputs, code }: VersionMarks): readonly string[] {
+function listMarks(marks: VersionMarks): readonly string[] {
+  const { isComplete, isLost, isOfOlderRelease, objects, keys, outputs, code } = marks;
   return [
     ...(isComplete ? [complete] : []),
     ...(isLost ? [lost] : []),
+    ...(isOfOlderRelease ? [older] : []),
     ...[...objects].flatMap(([id, places]) => places.map(({ steps }) => `${JSON.stringify(steps)} ${id}`)),
     ...Array.from(keys, (id) => `key ${id}`),
     ...Array.from(outputs.keys(), (name) => `output ${name}`),

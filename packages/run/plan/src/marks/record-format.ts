@@ -50,7 +50,7 @@ export function encodeRecord({ latest, version, spans, variables, hasSecretSourc
     hasSecretSource,
     links,
     outputOrigins: outputs.map((name) => latest.outputs.get(name)),
-    code: [...latest.code].sort(),
+    code: latest.isOfOlderRelease ? undefined : [...latest.code].sort(),
     isLost: latest.isLost || undefined,
     history: version && { version: 1, lineage: version.lineage, serial: version.serial, periods: periodsOf(spans) },
   };
@@ -70,6 +70,7 @@ export function decodeRecord(text: string | undefined): MarksRecord {
   const latest: VersionMarks = {
     isComplete: snapshot !== "",
     isLost: document.isLost === true,
+    isOfOlderRelease: document.code === undefined,
     objects: new Map(objects),
     keys: new Set(document.keys),
     outputs: new Map(document.outputs.map((name, index) => [name, document.outputOrigins?.[index] ?? []])),

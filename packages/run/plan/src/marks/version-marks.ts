@@ -22,6 +22,8 @@ export interface VersionMarks {
   readonly isComplete: boolean;
   /** A record was written and cannot be used, so any value may be a secret. */
   readonly isLost: boolean;
+  /** Release 0.11 or an earlier one has recorded them. Its server relied on remembered texts as well. */
+  readonly isOfOlderRelease: boolean;
   readonly objects: ReadonlyMap<string, readonly Place[]>;
   readonly keys: ReadonlySet<string>;
   /** The origins of each output, by its name. */
@@ -33,6 +35,7 @@ export interface VersionMarks {
 export const noMarks: VersionMarks = {
   isComplete: false,
   isLost: false,
+  isOfOlderRelease: false,
   objects: new Map(),
   keys: new Set(),
   outputs: new Map(),

@@ -44,7 +44,7 @@ export class HidingRules {
     const outputs = this.#markedEntries().filter(({ kind }) => kind === "output");
     const isSearched = ({ address }: StateEntry): boolean =>
       !version.marks.isComplete || !version.entries.get(address)?.sensitivePaths.length;
-    const earlier = version.marks.isComplete ? [] : earlierValues;
+    const earlier = version.marks.isComplete && !version.marks.isOfOlderRelease ? [] : earlierValues;
     return holdsOneOf([...values, ...earlier, ...outputs.filter(isSearched).map((output) => storedValue(output))]);
   });
   /** For each version, whether a text holds one that any object marks. */

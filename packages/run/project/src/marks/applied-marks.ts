@@ -53,6 +53,7 @@ export function appliedMarks(
   return {
     isComplete: (isWhole || old.isComplete) && !isBlind,
     isLost: !isWhole && old.isLost,
+    isOfOlderRelease: !isWhole && old.isOfOlderRelease,
     objects: objectPlaces(applied, earlier, readPlaces(sources), isWhole && !isBlind),
     keys: new Set(keys.map(({ key }) => digestOf(key))),
     outputs: new Map(outputs),
