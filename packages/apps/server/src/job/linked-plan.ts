@@ -12,7 +12,7 @@ export interface LinkedPlan {
 
 /** Call `plan` with the outputs that the worker supplies. Undefined if a workspace that the code reads has to come first. */
 export async function linkedPlan(
-  { host, organization, secretVariables = [], secretOutputs = [] }: Task,
+  { host, organization, secretVariables, secretOutputs }: Task,
   channel: WorkerChannel,
   settings: PlanSettings,
   plan: (settings: PlanSettings) => Promise<LandformPlan>,

@@ -104,10 +104,10 @@ export interface Task {
   readonly env: Readonly<Record<string, string>>;
   /** The values of sensitive variables. */
   readonly secrets: readonly string[];
-  /** The input variables that they set, if a pull request may show the plan. */
-  readonly secretVariables?: readonly string[];
-  /** In that case, the outputs of other workspaces that are derived from their secrets. */
-  readonly secretOutputs?: readonly string[];
+  /** The input variables that they set. The run conceals these, and records what is computed from them. */
+  readonly secretVariables: readonly string[];
+  /** The outputs of other workspaces that are derived from their secrets. */
+  readonly secretOutputs: readonly string[];
   readonly policies: readonly { readonly name: string; readonly source: string }[];
   /** The worker adds this and the next member, which belong to its machine. */
   readonly cliConfig?: string;

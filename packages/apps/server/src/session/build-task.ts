@@ -83,10 +83,8 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
       ...identities.map((each) => each.token),
       ...new Set(sensitive.flatMap(secretsIn)),
     ],
-    ...(isCompared && {
-      secretVariables: sensitive.flatMap(inputsSetBy),
-      secretOutputs: await sharedSecretOutputs(store, workspace),
-    }),
+    secretVariables: sensitive.flatMap(inputsSetBy),
+    secretOutputs: await sharedSecretOutputs(store, workspace),
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
     sshKey,
     knownHosts: (await listKnownHosts(store, workspace.organization)).map(({ value }) => value),

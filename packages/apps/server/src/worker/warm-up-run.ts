@@ -43,6 +43,8 @@ export const task: Omit<Task, "action"> = {
   variables: [{ source: "run", key: "name", value: '"new"', isHcl: true }],
   env: {},
   secrets: ["the token of a run"],
+  secretVariables: [],
+  secretOutputs: [],
   policies: [],
   credentials: {},
 };
