@@ -16,12 +16,28 @@ describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () =
   let upstream: string;
   let written: string;
   let held: string;
+  let teams = 0;
 
   async function page(path: string, token = server.token) {
     const headers = { Cookie: await server.signIn(token) };
     const { status, text: html } = await server.send("GET", `/app/default${path}`, { headers });
     expect(status).toBe(200);
     return { html, text: html.replaceAll(/<[^>]*>/g, "") };
+  }
+
+  /** The token of a new team. */
+  async function adminOf(...workspaces) {
+    const team = await server.api("POST", "/organizations/default/teams", resource({ name: `admins-${++teams}` }));
+    for (const { id } of workspaces)
+      await server.api("POST", "/team-workspaces", resource({ access: "admin" }, { team: team.id, workspace: id }));
+    return (await server.api("POST", `/teams/${team.id}/authentication-token`)).attributes.token;
+  }
+
+  function deliveriesOf(owner: string) {
+    return until(() => {
+      const [slack, generic] = [deliveries[`/${owner}/slack`], deliveries[`/${owner}/generic`]];
+      return slack?.text.includes("written") && generic?.run_id === held && { slack, generic };
+    });
   }
 
   // A state write in `shop` holds the run that an apply in `network` triggers there.
@@ -34,11 +50,18 @@ describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () =
     const network = await server.workspace({ name: "network" });
     shop = await server.workspace({ name: "shop", "auto-apply-run-trigger": true });
     await server.api("POST", `/workspaces/${shop.id}/run-triggers`, resource({}, { sourceable: network.id }));
-    for (const type of ["slack", "generic"]) {
-      const url = `http://127.0.0.1:${receiver.address().port}/${type}`;
-      const settings = { name: type, "destination-type": type, url, enabled: true, triggers: ["run:needs_attention"] };
-      await server.api("POST", `/workspaces/${shop.id}/notification-configurations`, resource(settings));
-    }
+    for (const [owner, path] of Object.entries({ shop: `/workspaces/${shop.id}`, all: "/organizations/default" }))
+      for (const type of ["slack", "generic"]) {
+        const url = `http://127.0.0.1:${receiver.address().port}/${owner}/${type}`;
+        const settings = {
+          name: type,
+          "destination-type": type,
+          url,
+          enabled: true,
+          triggers: ["run:needs_attention"],
+        };
+        await server.api("POST", `${path}/notification-configurations`, resource(settings));
+      }
     await server.apply(shop, main);
     const current = await server.api("GET", `/workspaces/${shop.id}/current-state-version`);
     const rollback = resource({}, { "rollback-state-version": current.id });
@@ -98,12 +121,53 @@ describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () =
   });
 
   it("sends words to a chat, and IDs to a program", async () => {
-    await until(() => deliveries["/slack"]?.text.includes("written") && deliveries["/generic"]?.run_id === held);
-    expect(deliveries["/slack"].blocks.slice(0, 2).map(({ text }) => text.text)).toEqual([
+    const { slack, generic } = await deliveriesOf("all");
+    expect(slack.blocks.slice(0, 2).map(({ text }) => text.text)).toEqual([
       expect.stringMatching(/^default\/shop: <b>bob has written the state with serial \d+ \(.* UTC\) since/),
-      "Triggered by network",
+      "Triggered by network after an apply by alice",
     ]);
-    expect(deliveries["/generic"].notifications[0].message).toContain(written);
+    expect(generic.notifications[0].message).toContain(written);
+    expect(generic.run_message).toBe(`Triggered by ${upstream} in network`);
+  });
+
+  it("names no other workspace in a workspace's own notifications", async () => {
+    const { slack, generic } = await deliveriesOf("shop");
+    expect([slack.blocks[1].text.text, generic.run_message]).toEqual(Array(2).fill("Triggered by another workspace"));
+    expect(slack.text).toContain("bob has written the state with serial");
+    expect(JSON.stringify([slack, generic])).not.toMatch(/network|alice/);
+  });
+
+  it("names the other end of a run trigger only to those who may read its runs", async () => {
+    const network = await server.api("GET", "/organizations/default/workspaces/network");
+    const endsFor = async ({ id }, type: string, token: string) => {
+      const path = `/workspaces/${id}/run-triggers?filter[run-trigger][type]=${type}`;
+      const [{ attributes }] = await server.api("GET", path, undefined, token);
+      return `${attributes["sourceable-name"]} > ${attributes["workspace-name"]}`;
+    };
+    const [ofShop, ofNetwork] = [await adminOf(shop), await adminOf(network)];
+    expect(await endsFor(shop, "inbound", server.token)).toBe("network > shop");
+    expect(await endsFor(shop, "inbound", ofShop)).toBe("another workspace > shop");
+    expect(await endsFor(network, "outbound", ofNetwork)).toBe("network > another workspace");
+    const [{ id }] = await server.api("GET", `/workspaces/${shop.id}/run-triggers?filter[run-trigger][type]=inbound`);
+    expect(JSON.stringify(await server.api("GET", `/run-triggers/${id}`, undefined, ofShop))).not.toContain("network");
+    expect((await page("/shop/triggers", ofShop)).html).not.toContain("network");
+    expect((await page("/shop/triggers")).text).toContain("network");
+    expect(await server.log(upstream, "apply")).toContain(`Started ${held} in the workspace ${shop.id}.`);
+  });
+
+  it("searches a run's message as the reader gets it", async () => {
+    const network = await server.api("GET", "/organizations/default/workspaces/network");
+    const finds = async (part: string, token: string) => {
+      const listed = await server.api("GET", `/workspaces/${shop.id}/runs?search[basic]=${part}`, undefined, token);
+      const { html } = await page(`/@runs?search=${part}`, token);
+      return [listed.some(({ id }) => id === held), html.includes(`/runs/${held}`)];
+    };
+    const [ofShop, ofBoth] = [await adminOf(shop), await adminOf(shop, network)];
+    for (const part of ["netw", upstream]) {
+      expect(await finds(part, ofShop)).toEqual([false, false]);
+      for (const token of [ofBoth, server.token]) expect(await finds(part, token)).toEqual([true, true]);
+    }
+    for (const part of ["triggered", held]) expect(await finds(part, ofShop)).toEqual([true, true]);
   });
 
   it("names the upstream workspace in the API only to those who may read its runs", async () => {

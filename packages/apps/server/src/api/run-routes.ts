@@ -13,6 +13,7 @@ import { startWithDependents } from "../runs/group/start-with-dependents.js";
 import { catchUp, fixDrift, isRetryable, retryRun } from "../runs/repeat-run.js";
 import { roundsRefusal } from "../runs/rounds.js";
 import { hasPhaseEnded, isExecuting } from "../runs/status.js";
+import { runSearchOf } from "../runs/words/knowledge.js";
 import { findConfiguration } from "../store/configurations.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { readLog } from "../store/run-logs.js";
@@ -82,7 +83,12 @@ export const runRoutes: readonly Route[] = [
   }),
   route(`GET /workspaces/:workspace/runs?${filters}`, "read", inWorkspace, async (request) => {
     const { database, workspace } = request;
-    const page = await listRuns(database, workspace, pageRequest(request), filterOf(request));
+    const page = await listRuns(
+      database,
+      workspace,
+      pageRequest(request),
+      await filterOf(request, workspace.organization),
+    );
     return sendPage(request, page, (runs) => runResources(request, runs, workspace));
   }),
   route("GET /organizations/:organization/runs/queue", "read", organizationMember, async (request) => {
@@ -179,7 +185,8 @@ function activeRuns({
   return unfinishedRuns(database, { organization, holder: token }, statuses);
 }
 
-function filterOf(request: AuthenticatedRequest): RunFilter {
+async function filterOf(request: AuthenticatedRequest, organization: string): Promise<RunFilter> {
+  const { database, http, token: holder } = request;
   const name = "filter[operation]";
   const operations = validated(z.object({ [name]: z.array(z.enum(runOperations)) }), {
     [name]: queryList(request, name),
@@ -188,8 +195,8 @@ function filterOf(request: AuthenticatedRequest): RunFilter {
     statuses: queryList(request, "filter[status]"),
     sources: queryList(request, "filter[source]"),
     operations: operations[name],
-    authorPart: request.http.req.query("search[user]"),
-    part: request.http.req.query("search[basic]"),
-    commitStart: request.http.req.query("search[commit]"),
+    authorPart: http.req.query("search[user]"),
+    search: await runSearchOf(database, { organization, holder }, http.req.query("search[basic]")),
+    commitStart: http.req.query("search[commit]"),
   };
 }

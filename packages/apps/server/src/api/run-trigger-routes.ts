@@ -3,6 +3,7 @@ import { RequestError } from "../errors.js";
 import { inWorkspace, withWorkspace } from "../http/finders.js";
 import { validated } from "../http/input.js";
 import { type AuthenticatedRequest, existing, param, type Route, route } from "../http/route.js";
+import { triggerNames } from "../runs/words/knowledge.js";
 import { may } from "../security/access.js";
 import {
   createRunTrigger,
@@ -26,7 +27,9 @@ async function inTrigger(request: AuthenticatedRequest) {
 export const runTriggerRoutes: readonly Route[] = [
   route(`GET /workspaces/:workspace/run-triggers?${filter}`, "read", inWorkspace, async (request) => {
     const column = validated(query, request.http.req.query())[filter] === "inbound" ? "workspaceId" : "sourceId";
-    return sendList(request, await listRunTriggers(request.database, column, request.workspace.id), triggerResource);
+    const triggers = await listRunTriggers(request.database, column, request.workspace.id);
+    const names = await triggerNames(request.database, request.token, triggers);
+    return sendList(request, triggers, (trigger) => triggerResource(trigger, names));
   }),
   route("POST /workspaces/:workspace/run-triggers", "admin", inWorkspace, async (request) => {
     const { database, token, workspace } = request;
@@ -38,19 +41,29 @@ export const runTriggerRoutes: readonly Route[] = [
     if (source?.workspace.organization !== workspace.organization || !may(token, "read", source))
       throw new RequestError(422, "The organization has no such workspace, or your token may not read its runs.");
     const id = await createRunTrigger(database, workspace.id, sourceable);
-    return send(request, triggerResource(existing(await findRunTrigger(database, id))), 201);
+    return send(request, await singleResource(request, existing(await findRunTrigger(database, id))), 201);
   }),
-  route("GET /run-triggers/:trigger", "read", inTrigger, (request) => send(request, triggerResource(request.trigger))),
+  route("GET /run-triggers/:trigger", "read", inTrigger, async (request) =>
+    send(request, await singleResource(request, request.trigger)),
+  ),
   route("DELETE /run-triggers/:trigger", "admin", inTrigger, (request) =>
     deleteRunTrigger(request.database, request.trigger).then(() => sendNothing(request)),
   ),
 ];
 
-function triggerResource({ id, workspaceId, workspaceName, sourceId, sourceName, createdAt }: RunTrigger): Resource {
+async function singleResource({ database, token }: AuthenticatedRequest, trigger: RunTrigger): Promise<Resource> {
+  return triggerResource(trigger, await triggerNames(database, token, [trigger]));
+}
+
+function triggerResource(
+  { id, workspaceId, sourceId, createdAt }: RunTrigger,
+  names: ReadonlyMap<string, string>,
+): Resource {
+  const nameOf = (workspace: string): string => names.get(workspace) ?? "another workspace";
   return {
     type: "run-triggers",
     id,
-    attributes: { "workspace-name": workspaceName, "sourceable-name": sourceName, "created-at": createdAt },
+    attributes: { "workspace-name": nameOf(workspaceId), "sourceable-name": nameOf(sourceId), "created-at": createdAt },
     relationships: { workspace: link("workspaces", workspaceId), sourceable: link("workspaces", sourceId) },
   };
 }

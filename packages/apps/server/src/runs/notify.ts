@@ -1,6 +1,7 @@
 import type { Transaction } from "../database/database.js";
 import type { RunStatus, Trigger } from "../database/schema.js";
 import { RequestError } from "../errors.js";
+import type { Holder } from "../security/access.js";
 import { publishedMailServer } from "../store/mail-server.js";
 import type { Cause } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
@@ -12,9 +13,9 @@ import { countsOf } from "./counts.js";
 import { mailMessage, noMailServer } from "./mail-message.js";
 import { roundNumber } from "./rounds.js";
 import { isHeldBack } from "./status.js";
-import { knowledgeOfRecipients } from "./words/knowledge.js";
-import { inWords, plainText } from "./words/phrase.js";
-import { titleOf } from "./words/title.js";
+import { knowledgeOfHolder, recipientsOf } from "./words/knowledge.js";
+import { inWords, type Knowledge, plainText, withoutClosedNames } from "./words/phrase.js";
+import { messageForProgram, titleOf } from "./words/title.js";
 
 interface Subject {
   readonly transaction: Transaction;
@@ -69,32 +70,34 @@ export async function notify(
   },
 ): Promise<void> {
   const { transaction, workspace, run } = subject;
-  const webhooks = await listWebhooks(transaction, { organization: workspace.organization, workspaceId: workspace.id });
-  for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
+  for (const webhook of await webhooksFor(transaction, workspace, trigger)) {
+    const { id, format } = webhook;
+    const texts = [details.message, run.message];
+    const knowledge = await knowledgeOfHolder(transaction, workspace.organization, recipientsOf(webhook), texts);
+    const event = { ...details, message: withoutClosedNames(details.message, knowledge) };
     const payload = {
       payload_version: 1,
       notification_configuration_id: id,
       run_url: (await publishedUrl(transaction)) + runPath(workspace, run.id),
       run_id: run.id,
-      run_message: run.message,
+      run_message: messageForProgram(run.message, knowledge),
       run_created_at: run.createdAt,
       run_created_by: run.createdBy,
       workspace_id: workspace.id,
       workspace_name: workspace.name,
       organization_name: workspace.organization,
       notifications: [
-        { trigger, run_status: run.status, run_updated_at: new Date(), summary: countsOf(run), ...details },
+        { trigger, run_status: run.status, run_updated_at: new Date(), summary: countsOf(run), ...event },
       ],
     };
-    const notice = await noticeOf(subject, details.message, payload.run_url);
+    const notice = noticeOf(subject, details.message, payload.run_url, knowledge);
     const message = format === "email" ? mailMessage(notice, details.addresses) : chatMessage(format, notice);
     await transaction.enqueue("webhook", {}, id, JSON.stringify(message ?? payload));
   }
 }
 
 /** For people, so without the IDs that a program's payload has. */
-async function noticeOf({ transaction, workspace, run }: Subject, message: string, url: string): Promise<Notice> {
-  const knowledge = await knowledgeOfRecipients(transaction, workspace, [message, run.message]);
+function noticeOf({ workspace, run }: Subject, message: string, url: string, knowledge: Knowledge): Notice {
   const heading = `${workspace.organization}/${workspace.name}: ${plainText(inWords(message, knowledge))}`;
   return { heading, text: plainText(titleOf(run, knowledge)), url };
 }
@@ -104,11 +107,12 @@ export async function notifyOfWorkspace(
   transaction: Transaction,
   workspace: Workspace,
   trigger: Trigger,
-  message: string,
+  messageFor: (reader: Holder) => Promise<string>,
 ): Promise<void> {
   const { id: workspaceId, organization, name } = workspace;
-  const webhooks = await listWebhooks(transaction, { organization, workspaceId });
-  for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
+  for (const webhook of await webhooksFor(transaction, workspace, trigger)) {
+    const { id, format } = webhook;
+    const message = await messageFor(recipientsOf(webhook));
     const url = `${await publishedUrl(transaction)}/app/${organization}/${name}`;
     const notice = { heading: `${organization}/${name}: ${message}`, text: "", url };
     const payload = (format === "email" ? mailMessage(notice) : chatMessage(format, notice)) ?? {
@@ -122,6 +126,15 @@ export async function notifyOfWorkspace(
     };
     await transaction.enqueue("webhook", {}, id, JSON.stringify(payload));
   }
+}
+
+async function webhooksFor(
+  transaction: Transaction,
+  { organization, id: workspaceId }: Workspace,
+  trigger: Trigger,
+): Promise<readonly Webhook[]> {
+  const webhooks = await listWebhooks(transaction, { organization, workspaceId });
+  return webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger));
 }
 
 /** Queue a delivery that only shows that the webhook works. */

@@ -8,7 +8,10 @@ import { createRun, ordinaryPlan } from "./create-run.js";
 import { loadGroup } from "./group/load-group.js";
 import { transitiveDependenciesOf } from "./group/progress.js";
 
-/** Start a run in each workspace that follows this one, unless the run's group has one for it. The apply's log says what became of each. */
+/**
+ * Start a run in each workspace that follows this one, unless the run's group has one for it. The apply's log says what became
+ * of each. It has their IDs and not their names, because its readers may not see those workspaces.
+ */
 export async function triggerRuns(change: RunChange): Promise<void> {
   const { transaction, workspace: source, run } = change;
   const triggers = await listRunTriggers(transaction, "sourceId", source.id);
@@ -20,7 +23,8 @@ export async function triggerRuns(change: RunChange): Promise<void> {
       ? await updateMember(transaction, member, { triggerRunId: run.id })
       : { outcome: "unchanged" };
     if (outcome === "unchanged") await triggerRun(change, workspaceId, workspaceName);
-    else await change.log(`\nNo run was triggered in ${workspaceName}, which is in the group of this run.\n`);
+    else
+      await change.log(`\nNo run was triggered in the workspace ${workspaceId}, which is in the group of this run.\n`);
   }
 }
 
@@ -40,10 +44,11 @@ export async function triggerRun(change: RunChange, workspaceId: string, workspa
       options: ordinaryPlan,
       token: undefined,
     });
-    await change.log(`\nStarted ${started.id} in ${workspaceName}.\n`);
+    await change.log(`\nStarted ${started.id} in the workspace ${workspaceId}.\n`);
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    await change.log(`\nWarning: No run was triggered in ${workspaceName}\n\n${error.message}\n`);
+    const reason = error.message.replace(new RegExp(`^${RegExp.escape(workspaceName)}(?= has )`), "That workspace");
+    await change.log(`\nWarning: No run was triggered in the workspace ${workspaceId}\n\n${reason}\n`);
   }
 }
 

@@ -1,7 +1,8 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
-import { anyOf, contains } from "../database/expressions.js";
+import { anyOf } from "../database/expressions.js";
 import type { RunKind, RunStatus, Schema } from "../database/schema.js";
+import { matchesRunSearch, type RunSearch } from "./run-search.js";
 import { findRuns, type Run } from "./runs.js";
 import { type ListScope, type WorkspaceFilter, workspaceConditions } from "./workspace-list.js";
 
@@ -10,8 +11,7 @@ export interface RunListFilter {
   readonly workspaces: WorkspaceFilter;
   readonly statuses: readonly RunStatus[];
   readonly kinds: readonly RunKind[];
-  /** A part of the ID, the message or the author. */
-  readonly part: string;
+  readonly search: RunSearch | undefined;
   /** The ID of the last run of the previous page, or empty. */
   readonly before: string;
   /** Of each group, list only the newest run that matches. */
@@ -65,13 +65,13 @@ export async function listVisibleRuns(
   return { items: ids.flatMap((id) => runs.get(id) ?? []), hasMore: rows.length > size };
 }
 
-function conditionsOf({ statuses, kinds, part }: RunListFilter): readonly Expression<SqlBool>[] {
+function conditionsOf({ statuses, kinds, search }: RunListFilter): readonly Expression<SqlBool>[] {
   const isUnfinished = statuses.length > 0 && !statuses.some((status) => finalStatuses.includes(status));
   return [
     statuses.length > 0 && eb("status", "=", anyOf(statuses)),
     // The statuses imply this condition, which selects the small index of unfinished runs.
     isUnfinished && eb("endedAt", "is", null),
     kinds.length > 0 && eb("kind", "=", anyOf(kinds)),
-    part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
+    search !== undefined && matchesRunSearch(search),
   ].filter((condition) => condition !== false);
 }

@@ -16,6 +16,7 @@ import type { Holder } from "../security/access.js";
 import type { Changes } from "./changes.js";
 import { countRows } from "./count-rows.js";
 import { limitTo, type Page, type PageRequest } from "./pages.js";
+import { matchesRunSearch, type RunSearch } from "./run-search.js";
 import { visibleTo } from "./workspace-list.js";
 import type { Workspace } from "./workspaces.js";
 
@@ -174,8 +175,7 @@ export interface RunFilter {
   readonly sources?: readonly string[];
   readonly operations?: readonly RunOperation[];
   readonly authorPart?: string | undefined;
-  /** A part of the ID, the message or the author. */
-  readonly part?: string | undefined;
+  readonly search?: RunSearch | undefined;
   /** The start of the ID of its commit. */
   readonly commitStart?: string | undefined;
 }
@@ -209,14 +209,14 @@ export async function listRuns(
   store: Store,
   { id, runCount }: Workspace,
   page: PageRequest,
-  { statuses = [], sources = [], operations = [], authorPart = "", part = "", commitStart = "" }: RunFilter = {},
+  { statuses = [], sources = [], operations = [], authorPart = "", search, commitStart = "" }: RunFilter = {},
 ): Promise<Page<Run>> {
   const conditions = [
     statuses.length > 0 && eb(eb.cast<string>("status", "text"), "=", anyOf(statuses)),
     sources.length > 0 && eb(eb.cast<string>("source", "text"), "=", anyOf(sources)),
     operations.length > 0 && eb.or(operations.map((operation) => operationConditions[operation])),
     authorPart !== "" && contains(eb.ref("createdBy"), authorPart),
-    part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
+    search !== undefined && matchesRunSearch(search),
     commitStart !== "" && isOfCommit(commitStart),
   ].filter((condition) => condition !== false);
   const source = store.query.selectFrom("runs").where("workspaceId", "=", id).where(eb.and(conditions));

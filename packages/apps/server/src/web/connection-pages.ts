@@ -3,6 +3,7 @@ import { triggers, webhookFormats } from "../database/schema.js";
 import { inWorkspace } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
 import { mailObstacles, noMailServer } from "../runs/mail-message.js";
+import { triggerNames } from "../runs/words/knowledge.js";
 import { listRunTriggers } from "../store/run-triggers.js";
 import { listWebhooks, readWebhookTarget, type Webhook } from "../store/webhooks.js";
 import { findWorkspaces } from "../store/workspaces.js";
@@ -41,10 +42,15 @@ export const connectionPages: readonly Route[] = [
   }),
   route(`GET ${base}/triggers`, "admin", inWorkspace, async (request) => {
     const { id, organization } = request.workspace;
-    const rows = (await listRunTriggers(request.database, "workspaceId", id)).map((trigger) => [
-      html`<a href="/app/${organization}/${trigger.sourceName}">${trigger.sourceName}</a>`,
-      deleteButton(request, `/run-triggers/${trigger.id}`, "this trigger"),
-    ]);
+    const inbound = await listRunTriggers(request.database, "workspaceId", id);
+    const names = await triggerNames(request.database, request.token, inbound);
+    const rows = inbound.map((trigger) => {
+      const name = names.get(trigger.sourceId);
+      return [
+        name === undefined ? "Another workspace" : html`<a href="/app/${organization}/${name}">${name}</a>`,
+        deleteButton(request, `/run-triggers/${trigger.id}`, "this trigger"),
+      ];
+    });
     const form = { heading: "Start a run after each apply of another workspace", button: "Add" };
     const body = html`${table(["Source", ""], rows, "No other workspace starts runs here.")}
       ${apiForm(request, `POST /workspaces/${id}/run-triggers`, form, workspaceField(organization, "sourceable"))}`;

@@ -6,6 +6,7 @@ import { pageRequest, validated } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { describeGroup, type GroupView, type MemberView } from "../runs/group/describe-group.js";
 import { groupPath, runPath } from "../runs/notify.js";
+import { runSearchOf } from "../runs/words/knowledge.js";
 import { may } from "../security/access.js";
 import { findConfigurations } from "../store/configurations.js";
 import { listProjects, type Project } from "../store/projects.js";
@@ -58,9 +59,10 @@ type ListQuery = z.infer<typeof listQuery>;
 export const runListPage: Route = route("GET /app/:organization/@runs", "read", organizationMember, async (request) => {
   const { database, http, organization, token } = request;
   const query = validated(listQuery, http.req.query());
-  const filter = filterOf(query);
+  const scope = { organization, holder: token };
+  const filter = filterOf(query, await runSearchOf(database, scope, query.search));
   const [{ items, hasMore }, allProjects] = await Promise.all([
-    listVisibleRuns(database, { organization, holder: token }, filter, pageRequest(request, 50).size),
+    listVisibleRuns(database, scope, filter, pageRequest(request, 50).size),
     listProjects(database, organization),
   ]);
   const workspaces = await findWorkspaces(
@@ -96,12 +98,15 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
   return sendOrganizationTab(request, "Runs", body);
 });
 
-function filterOf({ search, workspace, status, kind, project, before }: ListQuery): RunListFilter {
+function filterOf(
+  { workspace, status, kind, project, before }: ListQuery,
+  search: RunListFilter["search"],
+): RunListFilter {
   return {
     workspaces: { namePart: workspace, projectId: project },
     statuses: statusChoices.get(status)?.[1] ?? [],
     kinds: kindChoices.get(kind)?.[1] ?? [],
-    part: search,
+    search,
     before,
     // Whoever filters by workspace looks for its own runs.
     collapsesGroups: workspace === "",

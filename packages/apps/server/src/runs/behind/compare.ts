@@ -34,10 +34,11 @@ export async function compareWorkspaces(transaction: Transaction, ids: readonly 
     const workspace = await updateWorkspace(transaction, before, { behind });
     // Schedule a check of the repository, because the status of the branch's head names the workspaces that are behind.
     if (link?.tagsRegex === "") await hintRepository(transaction, link.repositoryId, link.seenCommit);
-    if (staysBehind(workspace) && !staysBehind(before)) {
-      const reason = (await behindReasons(transaction, [workspace])).get(workspace.id);
-      await notifyOfWorkspace(transaction, workspace, "workspace:behind", `Behind. ${reason}`);
-    }
+    if (staysBehind(workspace) && !staysBehind(before))
+      await notifyOfWorkspace(transaction, workspace, "workspace:behind", async (reader) => {
+        const reasons = await behindReasons(transaction, [workspace], reader);
+        return `Behind. ${reasons.get(workspace.id)}`;
+      });
   }
 }
 

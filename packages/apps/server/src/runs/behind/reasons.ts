@@ -6,17 +6,17 @@ import { findWorkspaces, type Workspace } from "../../store/workspaces.js";
 const mostOutputs = 5;
 
 /**
- * The reason why each of these workspaces is behind, by the workspace's ID. With a `holder`, a reason names only workspaces
- * whose runs that token may read.
+ * The reason why each of these workspaces is behind, by the workspace's ID. A reason names only workspaces whose runs
+ * `holder` may read.
  */
 export async function behindReasons(
   store: Store,
   workspaces: readonly Workspace[],
-  holder?: Holder,
+  holder: Holder,
 ): Promise<ReadonlyMap<string, string>> {
   const sourceIds = workspaces.flatMap(({ behind }) => behind?.outputs.map(({ workspaceId }) => workspaceId) ?? []);
   const sources = sourceIds.length === 0 ? [] : await findWorkspaces(store, sourceIds);
-  const readable = sources.filter((workspace) => holder === undefined || may(holder, "read", { workspace }));
+  const readable = sources.filter((workspace) => may(holder, "read", { workspace }));
   const reasons = new Map<string, string>();
   for (const { id, behind } of workspaces) {
     if (behind === null) continue;

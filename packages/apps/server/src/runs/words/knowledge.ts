@@ -3,7 +3,11 @@ import { anyOf } from "../../database/expressions.js";
 import { type Holder, may } from "../../security/access.js";
 import type { Permission } from "../../security/permissions.js";
 import { findMentions, type Mention } from "../../store/mentions.js";
-import { selectWorkspaces, type Workspace } from "../../store/workspaces.js";
+import type { RunSearch } from "../../store/run-search.js";
+import type { RunTrigger } from "../../store/run-triggers.js";
+import type { Webhook } from "../../store/webhooks.js";
+import { type ListScope, visibleTo } from "../../store/workspace-list.js";
+import { findWorkspaces, selectWorkspaces, type Workspace } from "../../store/workspaces.js";
 import { idsIn, type Knowledge, workspaceNamesIn } from "./phrase.js";
 
 /** Comments can name any number of IDs. */
@@ -32,16 +36,36 @@ export async function knowledgeOfHolder(
 }
 
 /**
- * For the recipients of a workspace's notifications, who have no token. Of another workspace they learn only the name,
- * which the administrator who has chosen them finds in the workspace's triggers or code.
+ * Who the recipients of a webhook count as, since they have no token. An administrator of one workspace may have chosen
+ * them, so they may read only that one. An organization's webhook is for all of its workspaces.
  */
-export async function knowledgeOfRecipients(
+export function recipientsOf({ organization, workspaceId }: Webhook): Holder {
+  return { role: "read", organization, workspaceId, teams: [], reader: null };
+}
+
+/** By ID, the names of those workspaces at the ends of `triggers` whose runs `holder` may read. */
+export async function triggerNames(
   store: Store,
-  { id, organization }: Workspace,
-  texts: readonly string[],
-): Promise<Knowledge> {
-  const found = await mentionsIn(store, organization, texts);
-  return { mentions: byId(found.filter(({ workspace }) => workspace.id === id)), mayName: () => true };
+  holder: Holder,
+  triggers: readonly RunTrigger[],
+): Promise<ReadonlyMap<string, string>> {
+  const ends = await findWorkspaces(
+    store,
+    triggers.flatMap(({ workspaceId, sourceId }) => [workspaceId, sourceId]),
+  );
+  return new Map(ends.filter((workspace) => may(holder, "read", { workspace })).map(({ id, name }) => [id, name]));
+}
+
+/** A search for `part` that tells its holder no more than the runs' messages do. Undefined if `part` is empty. */
+export async function runSearchOf(store: Store, scope: ListScope, part = ""): Promise<RunSearch | undefined> {
+  const { organization, holder } = scope;
+  if (part === "") return undefined;
+  if (may(holder, "read", { organization })) return { part, openNames: "all" };
+  const visible = await selectWorkspaces(store)
+    .where("organization", "=", organization)
+    .where((eb) => eb.and(visibleTo(holder, organization)))
+    .execute();
+  return { part, openNames: visible.filter((workspace) => may(holder, "read", { workspace })).map(({ name }) => name) };
 }
 
 function mentionsIn(store: Store, organization: string, texts: readonly string[]): Promise<readonly Mention[]> {
