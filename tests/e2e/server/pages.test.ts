@@ -372,6 +372,22 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await server.api("DELETE", `/workspaces/${own.id}`);
   });
 
+  it("offers the lock once a workspace is free, and keeps the reason that is being typed", async () => {
+    const own = await server.workspace();
+    const act = (action: string) => server.api("POST", `/workspaces/${own.id}/actions/${action}`, {});
+    await act("lock");
+    await admin.open(`default/${own.name}`);
+    await act("unlock");
+    await admin.press("Lock");
+    const reason = admin.page.locator(":popover-open input:focus");
+    await reason.fill("Freeze");
+    await act("lock");
+    await admin.untilShown("#notices", "Locked by");
+    expect(await reason.inputValue()).toBe("Freeze");
+    await act("unlock");
+    await server.api("DELETE", `/workspaces/${own.id}`);
+  });
+
   it("says in words who did what, and filters that", async () => {
     const sentences = async (query: string) => {
       await admin.open(`default/@audit?${query}`);

@@ -57,7 +57,7 @@ export function table(
   </table></div>`;
 }
 
-/** The script keeps this part of a page current while `isLive`. Text that a visitor types into it would be lost. */
+/** The script keeps this part of a page current while `isLive`. Only an open dialog in it keeps what a visitor has typed. */
 export function live(id: string, content: Html | false, isLive = true): Html {
   return html`<div id="${id}" ${isLive && "data-live"}>${content}</div>`;
 }

@@ -62,7 +62,7 @@ export async function sendTab(
   const isLive = tab === "Runs";
   const body = html`<div class="heading">
       ${live("facts", facts, isLive)}
-      <div class="row">${await actions(request)}</div>
+      <div class="row">${live("actions", html`${driftCheckButton(request)}${lockButton(request)}`, isLive)}${await newRunButton(request)}</div>
     </div>
     ${live("notices", await notices(request), isLive)}
     ${navigation("tabs", links(tabs), isSetting ? "Settings" : tab)}
@@ -84,12 +84,28 @@ const runKinds = [
   ["refresh-only", "Refresh the state, and change no object"],
 ] as const;
 
-async function actions(request: WorkspacePageRequest): Promise<readonly (Html | false)[]> {
-  const { workspace, token } = request;
-  const { id, name, lockHolder, appliedRunId, resourceCount, executionMode } = workspace;
-  const mayRun = executionMode !== "local" && may(token, "plan", request);
-  const check = { button: "Check for drift", back: runPath(workspace, ":id") };
-  const lock = { opener: "Lock", heading: `Lock ${name}`, button: "Lock" };
+function mayRun(request: WorkspacePageRequest): boolean {
+  return request.workspace.executionMode !== "local" && may(request.token, "plan", request);
+}
+
+function driftCheckButton(request: WorkspacePageRequest): Html | false {
+  const { workspace } = request;
+  const { id, appliedRunId, resourceCount, isHalfApplied } = workspace;
+  if (!mayRun(request) || appliedRunId === null || resourceCount === 0 || isHalfApplied) return false;
+  const form = { button: "Check for drift", back: runPath(workspace, ":id") };
+  return apiForm(request, `POST /workspaces/${id}/actions/check-drift`, form);
+}
+
+function lockButton(request: WorkspacePageRequest): Html | false {
+  const { id, name, lockHolder } = request.workspace;
+  if (lockHolder !== null || !may(request.token, "lock", request)) return false;
+  const form = { opener: "Lock", heading: `Lock ${name}`, button: "Lock" };
+  const reason = textField("Reason (optional)", "reason", "", "Applies wait until the workspace is unlocked.");
+  return apiForm(request, `POST /workspaces/${id}/actions/lock`, form, reason);
+}
+
+async function newRunButton(request: WorkspacePageRequest): Promise<Html | false> {
+  if (!mayRun(request)) return false;
   const start = {
     opener: "New run",
     look: "primary",
@@ -102,22 +118,7 @@ async function actions(request: WorkspacePageRequest): Promise<readonly (Html | 
     ${switchField("Include the workspaces that depend on its outputs", "include-readers")}
     ${field("Replace (optional)", textArea("lines:attributes.replace-addrs", "", 2), "One address a line, such as aws_instance.web[0].")}
     ${field("Target (optional)", textArea("lines:attributes.target-addrs", "", 2), "One address a line. The run plans only these, and what they depend on.")}`;
-  return [
-    mayRun &&
-      appliedRunId !== null &&
-      resourceCount > 0 &&
-      !workspace.isHalfApplied &&
-      apiForm(request, `POST /workspaces/${id}/actions/check-drift`, check),
-    lockHolder === null &&
-      may(token, "lock", request) &&
-      apiForm(
-        request,
-        `POST /workspaces/${id}/actions/lock`,
-        lock,
-        textField("Reason (optional)", "reason", "", "Applies wait until the workspace is unlocked."),
-      ),
-    mayRun && (await runForm(request, start, runFields)),
-  ];
+  return runForm(request, start, runFields);
 }
 
 async function notices(request: WorkspacePageRequest): Promise<Html> {

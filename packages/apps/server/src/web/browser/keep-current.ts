@@ -27,12 +27,17 @@ export async function keepCurrent(): Promise<void> {
       for (const shown of document.querySelectorAll<HTMLElement>("[data-live]")) {
         const present = page.getElementById(shown.id);
         if (present === null || (present.dataset.live ?? "") !== shown.dataset.live) return location.reload();
-        if (!present.isEqualNode(shown)) replace(shown, present);
+        if (!present.isEqualNode(shown) && !isInUse(shown)) replace(shown, present);
       }
     } catch {
       // The server is restarting.
     }
   }
+}
+
+/** An open dialog has what the visitor is typing, and a form that is being sent must not be sent again. */
+function isInUse(shown: HTMLElement): boolean {
+  return shown.querySelector(":popover-open, [aria-busy=true]") !== null;
 }
 
 function replace(shown: HTMLElement, present: HTMLElement): void {

@@ -20,11 +20,15 @@ document.addEventListener("submit", (event) => {
   if (!question || confirm(question)) void sendForm(form, event.submitter);
 });
 
-for (const dialog of document.querySelectorAll("[popover]"))
-  dialog.addEventListener("toggle", () => {
-    const fields = dialog.matches(":popover-open") ? "input:not([type=hidden], [type=checkbox]), textarea" : undefined;
-    if (fields) dialog.querySelector<HTMLElement>(fields)?.focus();
-  });
+// A dialog can appear later, in a part that is kept current. Its event does not bubble.
+document.addEventListener(
+  "toggle",
+  ({ target }) => {
+    if (!(target instanceof HTMLElement) || !target.matches(":popover-open")) return;
+    target.querySelector<HTMLElement>("input:not([type=hidden], [type=checkbox]), textarea")?.focus();
+  },
+  { capture: true },
+);
 
 for (const list of document.querySelectorAll<HTMLSelectElement>("[role=search] select"))
   list.addEventListener("change", () => list.form?.requestSubmit());
