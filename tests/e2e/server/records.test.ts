@@ -112,6 +112,7 @@ describe.skipIf(!havePostgres)(`what the server says about changes (${withoutPos
     expect(Array.from(pages.matchAll(/<ins>.*?>&quot;([\w-]+)|<ins>.*?>([\w-]+)</g), ([, a, b]) => a ?? b)).toEqual(
       Array.from({ length: 12 }, (_, index) => `image-${12 - index}`),
     );
+    expect(new Set(first.match(/(?<=>)Restore[^<]*/g))).toEqual(new Set(["Restore the whole state"]));
     const changes = linkIn(first, "All changes");
     expect((await open(changes)).match(/Restore serial \d+/g)).toEqual(["Restore serial 11", "Restore serial 12"]);
     const reader = await create(`${organization}/tokens`, { name: "reader", role: "read" });

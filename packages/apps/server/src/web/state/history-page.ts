@@ -78,7 +78,7 @@ async function revisionList(
   const sections = shown.map(
     ({ version, changes }) => html`<div class="version">
         <span>${versionTitle(request, version)} · ${authors.get(version.id)} · ${time(version.createdAt)}</span>
-        <div class="row">${restoreButton(request, version, "row")}<a href="${workspacePath(request.workspace)}/states/${version.id}/changes">All changes</a></div>
+        <div class="row">${restoreButton(request, version, "history")}<a href="${workspacePath(request.workspace)}/states/${version.id}/changes">All changes</a></div>
       </div>
       <div class="entries">${changes.map(({ change, values }) => changeEntry(change, values))}</div>`,
   );

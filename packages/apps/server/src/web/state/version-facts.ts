@@ -35,14 +35,18 @@ export async function loadAuthors(
 export function restoreButton(
   request: WorkspacePageRequest,
   { id, serial }: StateVersion,
-  place: "row" | "page",
+  place: "row" | "history" | "page",
 ): Html | false {
   const { workspace, token } = request;
   if (id === workspace.stateVersionId || !may(token, "write-state", { workspace })) return false;
   const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
-  const button =
-    place === "row" ? ({ button: "Restore", look: "quiet" } as const) : { button: `Restore serial ${serial}` };
-  const form = { ...button, question, back: `${workspacePath(workspace)}/states` };
+  const buttons = {
+    row: { button: "Restore", look: "quiet" },
+    // Beside the change of one object, "Restore" would seem to concern only that object.
+    history: { button: "Restore the whole state", look: "quiet" },
+    page: { button: `Restore serial ${serial}` },
+  } as const;
+  const form = { ...buttons[place], question, back: `${workspacePath(workspace)}/states` };
   return apiForm(
     request,
     `PATCH /workspaces/${workspace.id}/state-versions`,
