@@ -372,6 +372,21 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await server.api("DELETE", `/workspaces/${own.id}`);
   });
 
+  it("labels the cells of a workspace on a phone, and puts several on a line", async () => {
+    const { page } = admin;
+    const size = page.viewportSize();
+    await page.setViewportSize({ width: 390, height: 800 });
+    await admin.open("default");
+    const cells = await page
+      .locator("tbody td:not(:empty)")
+      .evaluateAll((all) =>
+        all.map((cell) => ({ label: getComputedStyle(cell, "::before").content, left: cell.offsetLeft })),
+      );
+    await page.setViewportSize(size);
+    expect(cells.map(({ label }) => label)).toEqual(expect.arrayContaining(['"Workspace"', '"Project"', '"Objects"']));
+    expect(new Set(cells.map(({ left }) => left)).size).toBeGreaterThan(1);
+  });
+
   it("offers the lock once a workspace is free, and keeps the reason that is being typed", async () => {
     const own = await server.workspace();
     const act = (action: string) => server.api("POST", `/workspaces/${own.id}/actions/${action}`, {});

@@ -71,7 +71,7 @@ async function objectTable(store: Store, run: Run, page: PageRequest): Promise<H
   const waves = await readWaves(store, run.id);
   const rows = (await listProgress(store, run.id, !isLive, page)).map((object) => rowOf(object, waves, isLive));
   const headings = ["Object", ...(waves.size > 0 ? ["Wave"] : []), "Action", "Status", "Time"];
-  return table(headings, rows, "There are no objects to show.", "objects");
+  return table(headings, rows, "There are no objects to show.", "objects", "compact");
 }
 
 export function progressBar(counts: ProgressCounts, length?: "short"): Html {

@@ -43,15 +43,15 @@ export function sendPage(
   return http.html(page, status);
 }
 
-/** A narrow window has no row of headings, and shows each cell's label instead. */
+/** A narrow window has no row of headings, and shows each cell's label instead. With the look `compact`, cells share a line. */
 export function table(
   headings: readonly string[],
   rows: readonly (readonly unknown[])[],
   whenEmpty: Html | string,
-  look?: "workspaces" | "pairs" | "even" | "audit" | "runs" | "objects" | "members",
+  ...looks: readonly ("compact" | "workspaces" | "pairs" | "even" | "audit" | "runs" | "objects" | "members")[]
 ): Html {
   if (rows.length === 0) return html`<p class="empty">${whenEmpty}</p>`;
-  return html`<div class="scroll"><table class="${look}">
+  return html`<div class="scroll"><table class="${looks.join(" ")}">
     <thead><tr>${headings.map((heading) => html`<th>${heading}</th>`)}</tr></thead>
     <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, column) => html`<td data-label="${headings[column]}">${cell}</td>`)}</tr>`)}</tbody>
   </table></div>`;

@@ -91,7 +91,7 @@ export const runListPage: Route = route("GET /app/:organization/@runs", "read", 
   }
   const projects = allProjects.filter((project) => may(token, "read-project", { project }));
   const whenEmpty = isFiltered(query) ? "No run matches." : "There is no run yet.";
-  const list = table(["Run", "Workspace", "Status", "Changes", "By", "Started"], rows, whenEmpty, "runs");
+  const list = table(["Run", "Workspace", "Status", "Changes", "By", "Started"], rows, whenEmpty, "runs", "compact");
   const body = html`${tabHeading("Runs", "Of all workspaces that you may read, the newest first.")}
     ${filterForm(request, query, projects)}
     ${live("runs", html`${list}${hasMore && olderLink(request, items.at(-1)?.id)}`)}`;

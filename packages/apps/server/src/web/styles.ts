@@ -205,6 +205,10 @@ ins { color: var(--green); } ins::before { content: "+ "; }
   .scroll table tr td[data-label] { display: flow-root; width: auto; padding: 1px 0 1px 96px; border: 0; text-align: left; overflow-wrap: anywhere; }
   .scroll td::before { content: attr(data-label); float: left; width: 88px; margin: 2px 0 0 -96px; overflow-wrap: normal; color: var(--muted); font-size: 12px; font-weight: 600; }
   .scroll table tr td[data-label=""]:has(.end) { padding-left: 0; }
+  .scroll .compact tr { display: flex; flex-wrap: wrap; gap: 0 14px; align-items: baseline; }
+  .scroll .compact tr td[data-label] { min-width: 0; padding-left: 0; }
+  .scroll .compact tr td:first-child { flex-basis: 100%; }
+  .scroll .compact td::before { width: auto; margin-inline: 0 6px; }
   .scroll thead, .scroll table tr td[data-label]:empty, summary .aside, summary .muted { display: none; }
   td .counts { flex-wrap: wrap; gap: 0 12px; }
   td .reason { -webkit-line-clamp: 4; }

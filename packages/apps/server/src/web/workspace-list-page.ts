@@ -92,7 +92,7 @@ export const workspaceListPage: Route = route("GET /app/:organization", "read", 
       return rowOf(workspace, run, isHalfApplied(workspace), current, projects);
     });
     const whenEmpty = record.workspaceCount === 0 ? firstSteps : "No workspace matches.";
-    return html`${heading && html`<h2>${heading}</h2>`}${table(["Workspace", "Status", "Current run", "Project", "Objects"], rows, whenEmpty, "workspaces")}`;
+    return html`${heading && html`<h2>${heading}</h2>`}${table(["Workspace", "Status", "Current run", "Project", "Objects"], rows, whenEmpty, "workspaces", "compact")}`;
   };
   const urgent =
     query.sort === "status" && !query.status

@@ -47,6 +47,6 @@ async function showRuns(request: WorkspacePageRequest): Promise<Response> {
   const block = `cloud {\n  hostname     = "${new URL(request.url).host}"\n  organization = "${workspace.organization}"\n  workspaces { name = "${workspace.name}" }\n}`;
   const empty = html`There is no run yet. <a href="${workspacePath(workspace)}/repository">Connect a repository</a>, or add this to
     a <code>terraform</code> block and run <code>init</code> and <code>apply</code>: <code class="secret">${block}</code>`;
-  const list = table(["Run", "Status", "Changes", "By", "Started"], rows, empty);
+  const list = table(["Run", "Status", "Changes", "By", "Started"], rows, empty, "compact");
   return sendTab(request, "Runs", live("runs", html`${list}${pager(request, page)}`));
 }
