@@ -38,6 +38,11 @@ it("fails a plan without changes, saved or not, until the object is restored", a
   expect((await run("plan -detailed-exitcode")).code).toBe(0);
 });
 
+it("names the object in an apply that leaves it out", async () => {
+  const { run } = await afterLoss();
+  expect(await run("apply -auto-approve -target=terraform_data.volume")).toEqual(ending(0, `${address}: was gone`));
+});
+
 it("accepts the object only by its address", async () => {
   const { run } = await afterLoss();
   expect(await run("state recover")).toEqual(ending(0, address));

@@ -144,8 +144,8 @@ export type DiagnosticExtra =
   | { readonly kind: "lost-objects"; readonly addresses: readonly string[] }
   /** The provider accepted an update of these objects, but a read afterwards did not find the new values. */
   | { readonly kind: "ineffective-update"; readonly addresses: readonly string[] }
-  /** A plan names the objects that an earlier apply found wrong. */
-  | { readonly kind: "unconfirmedObjects" }
+  /** A plan names the objects that an earlier apply found wrong. With `checksAll`, its apply settles or reports each. */
+  | { readonly kind: "unconfirmedObjects"; readonly checksAll: boolean }
   /** Another run holds the state lock. `id` is what releases it by force. */
   | { readonly kind: "lockHeld"; readonly id: string; readonly who: string }
   /** A write was refused because the stored state is newer than the one that the run read. */

@@ -83,9 +83,9 @@ export function runHooks(
   return { hooks, flush };
 }
 
-/** What a plan says of `check` blocks and unconfirmed objects is dropped, because the apply checks both again. */
+/** What a plan says of `check` blocks and unconfirmed objects is dropped if the apply checks them again. */
 function outlastsApply({ extra }: Diagnostic): boolean {
-  if (extra?.kind === "unconfirmedObjects") return false;
+  if (extra?.kind === "unconfirmedObjects") return !extra.checksAll;
   return extra?.kind !== "check" || extra.objectKind !== "check";
 }
 

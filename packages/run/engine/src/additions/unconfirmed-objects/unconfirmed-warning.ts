@@ -20,5 +20,6 @@ export function unconfirmedWarning(plan: Plan): Diagnostic {
       ? "This plan does not check them. An apply that includes them does."
       : `An apply that keeps them reads them last, and ${outcome} unless they are as declared.`,
   ].join("\n\n");
-  return { ...warningAt(undefined, "Objects are unconfirmed", detail), extra: { kind: "unconfirmedObjects" } };
+  const extra = { kind: "unconfirmedObjects", checksAll: covered.size === lines.length } as const;
+  return { ...warningAt(undefined, "Objects are unconfirmed", detail), extra };
 }
