@@ -101,6 +101,33 @@ it("-all rolls out an unknown output of another root once that is known", async 
   expect(stepsIn(await run("apply -all -auto-approve"))).toEqual(rollingSteps);
 });
 
+it("a member that may be down fails its root's apply, and neither a plan nor another root", async () => {
+  const app = (image: string) => ({
+    "app/main.tf": `${backend}resource "terraform_data" "node" {
+      count            = 2
+      triggers_replace = ${image}
+      provisioner "local-exec" { command = "true" }
+      provisioner "local-exec" {
+        when    = destroy
+        command = "false"
+      }
+    }`,
+    "app/landform.hcl": 'lifecycle "terraform_data.node" { rollout = 1 }',
+  });
+  const { box, run } = await withNewImage(app, "-all");
+  await run("apply -all -auto-approve", 1);
+  box.write({ ...app("1"), "dns/main.tf": `${backend}resource "terraform_data" "record" {}` });
+  await run("init -all");
+  const summary = "A member of terraform_data.node may be down";
+  expect(await run("-chdir=app plan -no-color -detailed-exitcode -out=saved", 2)).toContain(`Warning: ${summary}`);
+  expect(JSON.parse(await run("-chdir=app show -json saved"))).toMatchObject({ applyable: true });
+  const output = await run("apply -all -no-color -auto-approve", 1);
+  expect(output).toContain(`[app] Error: ${summary}`);
+  expect(output).toContain("[dns] terraform_data.record: Creation complete");
+  await run("-chdir=app apply -auto-approve -target=terraform_data.node[0]");
+  await run("plan -all -detailed-exitcode");
+});
+
 it("a Terragrunt unit rolls out alone", async () => {
   const { run } = await withNewImage(units, "-all");
   expect(stepsIn(await run("-chdir=app apply -auto-approve"))).toEqual(rollingSteps);

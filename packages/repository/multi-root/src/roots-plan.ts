@@ -137,7 +137,7 @@ export function isUnplanned({ status }: Pick<RootPlan, "status">): boolean {
   return status === "failed" || status === "skipped";
 }
 
-/** Whether the root has changes, or objects that an earlier apply found wrong and its apply must read. */
+/** Whether the root has changes, or a fault of an earlier apply that its own apply must check. */
 export function hasWork(root: RootPlan): boolean {
   return hasChanges(root) || (root.content !== undefined && needsApply(root.content.plan));
 }

@@ -13,9 +13,11 @@ export function isApplyable(plan: Plan): boolean {
   return plan.changes.some(hasEffect) || plan.outputChanges.some((each) => changesState(each, plan.mode));
 }
 
-/** Whether a caller must apply the plan. Even one without changes has to read the objects that an apply found wrong. */
+/** Whether a caller must apply the plan. Even without changes, that apply fails while an earlier one's fault remains. */
 export function needsApply(plan: Plan): boolean {
-  return isApplyable(plan) || (!plan.errored && plan.exact !== true && unconfirmedChanges(plan).length > 0);
+  if (plan.errored) return false;
+  if (isApplyable(plan) || plan.hasStuckMember === true) return true;
+  return plan.exact !== true && unconfirmedChanges(plan).length > 0;
 }
 
 /** The changes, including those that do nothing, of the objects that an earlier apply found wrong and this one must settle. */

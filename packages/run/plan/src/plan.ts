@@ -42,6 +42,8 @@ export interface Plan {
   readonly lifecycleRules?: readonly LifecycleRule[];
   /** The rollouts that have waves, in the order of the apply. Absent if there are none. */
   readonly rollouts?: readonly Rollout[];
+  /** A member of a rollout may be down, and the plan neither changes nor checks it. The apply fails for that member. */
+  readonly hasStuckMember?: true;
   /** The address of the action that the plan is limited to. */
   readonly invoke?: string;
   /** Set by a minimal refresh: how many objects were planned from the stored state without being read. */

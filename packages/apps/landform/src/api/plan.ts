@@ -84,7 +84,7 @@ export function contentOf(plan: object): PlanContent | undefined {
 /** A plan with the configuration that it was made from. It holds no lock, and logging it shows no values. */
 export class LandformPlan {
   readonly mode: PlanMode;
-  /** Whether applying the plan would change objects, outputs or the state, or has unconfirmed objects to read. */
+  /** Whether applying the plan would change objects, outputs or the state, or must check an earlier apply's fault. */
   readonly hasChanges: boolean;
   readonly summary: PlanSummary;
   /** The objects that change, move or are imported, in address order. */

@@ -140,6 +140,7 @@ export async function addWaves(plan: Plan, { context, schemas }: PlanRunInput): 
   const diags = new DiagnosticList();
   const rollouts = addition.planRollouts(plan, context, schemas, diags);
   if (rollouts !== undefined) Object.assign(plan, { rollouts });
+  if (addition.hasStuckMember(plan, context)) Object.assign(plan, { hasStuckMember: true });
   return diags.items;
 }
 

@@ -9,6 +9,7 @@ export type PlanNotes = Pick<
   | "unreadObjects"
   | "skippedRefresh"
   | "mayFollowRound"
+  | "hasStuckMember"
   | "variableSources"
   | "confirmedChecks"
   | "providerPlaces"
@@ -24,6 +25,7 @@ export function notesEntries({
   unreadObjects,
   skippedRefresh,
   mayFollowRound,
+  hasStuckMember,
   variableSources,
   confirmedChecks,
   providerPlaces,
@@ -33,6 +35,7 @@ export function notesEntries({
     exact,
     unread_objects: unreadObjects,
     may_follow_round: mayFollowRound,
+    has_stuck_member: hasStuckMember,
     skipped_refresh: skippedRefresh,
     variable_sources: variableSources && Object.fromEntries(variableSources),
     confirmed_checks: confirmedChecks,
@@ -60,6 +63,7 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
       typeof notes.unread_objects === "number" && { unreadObjects: notes.unread_objects }),
     ...("exact" in notes && notes.exact === true && { exact: true }),
     ...("may_follow_round" in notes && notes.may_follow_round === true && { mayFollowRound: true }),
+    ...("has_stuck_member" in notes && notes.has_stuck_member === true && { hasStuckMember: true }),
     ...("skipped_refresh" in notes && notes.skipped_refresh === true && { skippedRefresh: true }),
     ...("confirmed_checks" in notes &&
       Array.isArray(notes.confirmed_checks) && { confirmedChecks: notes.confirmed_checks.map(String) }),

@@ -46,6 +46,7 @@ export interface StoredPlan {
   readonly skippedRefresh?: boolean;
   readonly exact?: boolean;
   readonly mayFollowRound?: boolean;
+  readonly hasStuckMember?: true;
   readonly providerPlaces?: ReadonlyMap<string, ReadonlyMap<string, number>>;
   readonly pendingPolicies?: readonly string[];
   readonly confirmedChecks?: readonly string[];

@@ -228,7 +228,8 @@ describe("a failed update", () => {
   it("of the last member fails each retry until a target confirms it", async () => {
     const fleet = await TestFleet.create(updatedNodes, rule());
     await fleet.roll("2", { failing: ["update n2"] });
-    for (const _ of [1, 2]) expect((await fleet.roll("2")).diagnostics).toMatch(/^error: A member of .* may be down/);
+    for (const _ of [1, 2])
+      expect((await fleet.roll("2")).diagnostics).toMatch(/^warning: .*error: A member of .* may be down/s);
     await fleet.roll("2", { request: { targets: [node(2)] } });
     expect((await fleet.roll("2")).diagnostics).toBe("");
   });

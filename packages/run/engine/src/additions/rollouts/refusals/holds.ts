@@ -4,7 +4,7 @@ import { formatAbsResourceInstance, formatConfigResource } from "@landform/addrs
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { abridge, type Diagnostic, memoize } from "@landform/diagnostics";
 import { commandFor, shellWord } from "@landform/dialect";
-import { type HealthRecord, isApplyable, isNamedByTarget, type Plan, readHealthRecords } from "@landform/plan";
+import { type HealthRecord, isNamedByTarget, type Plan, readHealthRecords } from "@landform/plan";
 import { declaredBlocks } from "../../../declared-blocks.js";
 import { errorAt } from "../../../diagnostics.js";
 import type { OperationContext } from "../../../operation.js";
@@ -24,10 +24,7 @@ export interface StuckPart {
 
 type Context = Pick<OperationContext, "config" | "dialect">;
 
-/**
- * An error if the plan disturbs others beside a stuck member, or if no apply would follow that could fail for it.
- * Otherwise a warning, until a person confirms the member.
- */
+/** An error if the plan disturbs others beside a stuck member, and otherwise a warning until a person confirms it. */
 export function findHold(fleet: AssessedFleet, plan: Plan, context: Context): Diagnostic | undefined {
   const all = stuckParts(fleet, plan, context.config);
   const isNamed = ({ change }: Part) => isNamedByTarget(change.address, plan);
@@ -38,7 +35,7 @@ export function findHold(fleet: AssessedFleet, plan: Plan, context: Context): Di
   if (isHeld && all.length > 0)
     return errorAt(undefined, `Rollout of ${fleet.rule.pattern.text} is held`, describeStuck(all, context));
   const error = unconfirmedMembers(fleet, plan, context);
-  return error !== undefined && isApplyable(plan) ? { ...error, severity: "warning" } : error;
+  return error && { ...error, severity: "warning" };
 }
 
 /** The error with which an apply ends while a member is stuck, so that a retry does not pass for a success. */
