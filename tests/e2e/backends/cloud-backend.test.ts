@@ -388,6 +388,16 @@ describe("faults", () => {
     },
   );
 
+  it("releases the lock after an edit that cannot be uploaded", async () => {
+    await initialized();
+    await succeeds(apply);
+    const [address] = (await succeeds("state list")).split("\n");
+    server.intercept = (request, handle) => (/^PUT.*state$/.test(request) ? refusal(403, "no") : handle());
+    expect(await fails(`state rm ${address}`)).not.toMatch(/force-unlock|errored\.tfstate/);
+    server.intercept = (_, handle) => handle();
+    await succeeds(`state rm ${address}`);
+  });
+
   it("keeps the lock when an upload gets no answer", async () => {
     await initialized();
     env = { ...env, LANDFORM_BACKEND_TIMEOUT: "3" };

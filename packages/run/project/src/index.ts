@@ -184,7 +184,6 @@ export {
 } from "./run-operation.js";
 export type { StateCopy } from "./state/copy-history.js";
 export { discardAddresses } from "./state/discard-addresses.js";
-export type { SavedState } from "./state/errored-state.js";
 export { findLocking } from "./state/find-locking.js";
 export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
 export {

@@ -54,7 +54,7 @@ export interface SnapshotDetails {
   readonly isEncrypted: boolean;
   /** An encoded `WriterNote` for the object's metadata. If the server refuses it, the store writes without it. */
   readonly note?: string | undefined;
-  /** The run goes on if this write fails, and the stored snapshot is no more outdated then than it was. */
+  /** If this write fails, the stored snapshot is no more outdated than it was. */
   readonly isDispensable?: boolean;
   /** Errors if another run has written meanwhile. Stores without conditions call it before they repeat a write after an outage. */
   readonly checkUnchanged?: () => Promise<readonly Diagnostic[]>;

@@ -88,7 +88,6 @@ export const importObject: Command = withJsonOption({
           report(context, [operationCanceled]);
           return 1;
         }
-        if (result.stateJson !== undefined) context.terminal.err(result.stateJson);
         const told = [...inputs.warnings, ...result.diagnostics];
         const failed = hasErrors(told);
         if (!failed) showMessage(context, success(context));

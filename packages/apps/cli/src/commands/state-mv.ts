@@ -5,7 +5,7 @@ import type { MovedInState } from "@landform/state";
 import { type FlagValues, flag, parseFlags } from "@landform/system";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { openProjectForStateEdit, reportSaved, withStateToChange } from "../operations/change-state.js";
+import { openProjectForStateEdit, withStateToChange } from "../operations/change-state.js";
 import { type Message, sentence, showMessage } from "../views/message.js";
 import { report } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -78,7 +78,7 @@ async function moveBetween(context: CommandContext, from: StateSession, to: Stat
   const result = await moveObjects(from, to, move);
   const shown = (text: string): string => (move.owners ? hideKeys(text, move.owners.project) : text);
   const diagnostics = result.diagnostics.map((each) => ({ ...each, detail: shown(each.detail) }));
-  if (!reportSaved(context, { ...result, diagnostics })) return 1;
+  if (report(context, diagnostics)) return 1;
   for (const message of describe(result, move.dryRun)) showMessage(context, message);
   return 0;
 }

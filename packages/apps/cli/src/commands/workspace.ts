@@ -259,7 +259,7 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
   if (report(context, session.diagnostics) || opened === undefined) return 1;
   return closingSession(context, opened, async () => {
     if (file === undefined) return 0;
-    return report(context, (await opened.save(file.state)).diagnostics) ? 1 : 0;
+    return report(context, await opened.saveRepeatable(file.state)) ? 1 : 0;
   });
 }
 

@@ -4,7 +4,6 @@ import {
   hideKeysIn,
   openProject,
   type Project,
-  type SavedState,
   type StateEdit,
   type StateOperation,
   type StateSession,
@@ -44,7 +43,7 @@ export function editState(
   const run = async (session: StateSession, project: Project): Promise<number> => {
     const { state, messages = [], diagnostics } = await change(session.manager.state);
     const failed = report(context, diagnostics);
-    if (failed || (state !== undefined && !reportSaved(context, await session.saveEdit(state)))) return 1;
+    if (failed || (state !== undefined && report(context, await session.saveEdit(state)))) return 1;
     const shown = isReadOnlyMode(context.env) ? hideKeysIn(messages, project) : messages;
     for (const message of shown) showMessage(context, message);
     return 0;
@@ -77,10 +76,4 @@ export async function openProjectForStateEdit(context: CommandContext): Promise<
   const opened = await openProject(await projectOptions(context));
   if (report(context, editProblems(opened), { sources: opened.value.lookup })) return undefined;
   return isReadOnlyMode(context.env) ? followingSecrets(opened.value) : opened.value;
-}
-
-/** Report the result of a save. Returns whether it succeeded. */
-export function reportSaved(context: CommandContext, { diagnostics, stateJson }: SavedState): boolean {
-  if (stateJson !== undefined) context.terminal.err(stateJson);
-  return !report(context, diagnostics);
 }

@@ -21,14 +21,7 @@ import {
 import type { Dialect } from "@landform/dialect";
 import type { ApplyStanding, Timings } from "@landform/engine";
 import { createSecretMasker, maskDiagnostic, type SecretMasker } from "@landform/plan";
-import {
-  createJsonLog,
-  guardListener,
-  type JsonLog,
-  operationCanceled,
-  type SavedState,
-  variablesFile,
-} from "@landform/project";
+import { createJsonLog, guardListener, type JsonLog, operationCanceled, variablesFile } from "@landform/project";
 import { joinablePath } from "@landform/system";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
@@ -183,11 +176,6 @@ export class Call {
   check(diagnostics: readonly Diagnostic[]): void {
     this.record(diagnostics);
     if (hasErrors(this.#diagnostics)) throw new CallFailed();
-  }
-
-  checkSaved({ diagnostics, stateJson }: SavedState): void {
-    this.keepUnsaved(stateJson);
-    this.check(diagnostics);
   }
 
   keepUnsaved(stateJson: string | undefined): void {

@@ -144,7 +144,7 @@ export class LandformProject {
             ...runOptions(call, project, options),
             variables,
           });
-          call.checkSaved(imported);
+          call.check(imported.diagnostics);
           return imported;
         }),
       );

@@ -111,7 +111,8 @@ export class ProjectState {
   move(from: string, to: string, options: CallOptions = {}): Promise<void> {
     return this.#locked("state-mv", options, async (session, project, call) => {
       const move = { source: parsed(call, parseTarget, from), destination: parsed(call, parseTarget, to) };
-      call.checkSaved(await moveObjects(session, session, { ...move, dryRun: false, owners: { project } }));
+      const moved = await moveObjects(session, session, { ...move, dryRun: false, owners: { project } });
+      call.check(moved.diagnostics);
     });
   }
 
@@ -221,7 +222,7 @@ export class ProjectState {
     return this.#locked(operation, options, async (session, project, call) => {
       const edit = change(session.manager.state, project, call);
       call.check(edit.diagnostics);
-      if (edit.state !== undefined) call.checkSaved(await session.saveEdit(edit.state));
+      if (edit.state !== undefined) call.check(await session.saveEdit(edit.state));
       return edit;
     });
   }

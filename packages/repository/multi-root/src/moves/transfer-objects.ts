@@ -104,9 +104,7 @@ async function writeMovedStates(sessions: Sessions, roots: readonly Mover[], run
     for (const [name, session] of sessions) {
       const state = next(name, session.manager.state);
       if (state === session.manager.state) continue;
-      const { diagnostics, stateJson } = await saveWithMarks(session, state, sources);
-      if (stateJson !== undefined) run.onUnsavedState?.(name, stateJson);
-      if (!reportAndCheckNoErrors(name, diagnostics, run)) return false;
+      if (!reportAndCheckNoErrors(name, await saveWithMarks(session, state, sources), run)) return false;
     }
     return true;
   };

@@ -1,7 +1,6 @@
 import type { Target } from "@landform/addrs";
-import { hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
-import type { SavedState } from "../state/errored-state.js";
 import { markedFileOf } from "../state/save-with-marks.js";
 import type { StateSession } from "../state/state-session.js";
 import { type MoveOwners, unprotectedByMove } from "./rules-of-states.js";
@@ -20,7 +19,7 @@ export async function moveObjects(
   from: StateSession,
   to: StateSession,
   { source, destination, dryRun, owners }: Move,
-): Promise<SavedState & Pick<MovedInState, "moves">> {
+): Promise<Pick<MovedInState, "moves"> & { readonly diagnostics: readonly Diagnostic[] }> {
   const result = moveInState({ from: from.manager.state, to: to.manager.state }, source, destination);
   if (isMoveRefusal(result)) return { moves: [], diagnostics: result.diagnostics };
   const unprotected = owners === undefined ? [] : unprotectedByMove(from.manager.state, source, destination, owners);
@@ -29,7 +28,14 @@ export async function moveObjects(
   if (dryRun) return { moves, diagnostics: [] };
   // The destination is saved first, so that a failure leaves the objects in both states rather than in neither.
   const added = await to.saveEdit(result.to, from === to ? [] : [markedFileOf(from)]);
-  if (from === to || hasErrors(added.diagnostics)) return { ...added, moves };
+  if (from === to || hasErrors(added)) return { moves, diagnostics: added };
   const removed = await from.saveEdit(result.from);
-  return { ...removed, moves, diagnostics: [...added.diagnostics, ...removed.diagnostics] };
+  return { moves, diagnostics: [...added, ...removed, ...(hasErrors(removed) ? [inBothStates] : [])] };
 }
+
+const inBothStates: Diagnostic = {
+  severity: "error",
+  summary: "Objects are in both states",
+  detail:
+    'The destination state has the objects now, but the source state could not be saved. Once it can be written, finish the move with "state rm" of the source address in the source state. Apply neither state until then.',
+};

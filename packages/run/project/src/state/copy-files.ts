@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { chmod, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
@@ -40,7 +40,8 @@ function filesIn(directory: string, prefix: string, makeDirectory: () => Promise
     put: (name, data) =>
       attempt(async () => {
         await makeDirectory();
-        if (!existsSync(ignoreFile)) await writeInPlace(ignoreFile, "*\n");
+        // A full disk leaves the file empty.
+        if (!statSync(ignoreFile, { throwIfNoEntry: false })?.size) await writeInPlace(ignoreFile, "*\n");
         await writeInPlace(fileOf(name), data, { mode: 0o600, isDurable: true });
       }),
     get: (name) => attempt(async () => (existsSync(fileOf(name)) ? readFile(fileOf(name)) : undefined)),

@@ -1,12 +1,11 @@
-import { hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { State, StateManager } from "@landform/state";
-import type { SavedState } from "./errored-state.js";
 import type { MarkedFile, SessionMarks } from "./session-marks.js";
 
 interface MarkedSession {
   readonly manager: StateManager;
   readonly marks: SessionMarks;
-  save(state: State): Promise<SavedState>;
+  saveRepeatable(state: State): Promise<readonly Diagnostic[]>;
 }
 
 /** The stored version of a session, from which an edit of another state can take objects. */
@@ -19,11 +18,11 @@ export async function saveWithMarks(
   session: MarkedSession,
   state: State,
   sources: readonly MarkedFile[],
-): Promise<SavedState> {
+): Promise<readonly Diagnostic[]> {
   const base = session.manager.stored;
-  const saved = await session.save(state);
+  const saved = await session.saveRepeatable(state);
   const { stored } = session.manager;
-  if (stored === undefined || hasErrors(saved.diagnostics)) return saved;
+  if (stored === undefined || hasErrors(saved)) return saved;
   const warnings = await session.marks.afterEdit(base, { ...stored, state }, sources);
-  return { ...saved, diagnostics: [...saved.diagnostics, ...warnings] };
+  return [...saved, ...warnings];
 }

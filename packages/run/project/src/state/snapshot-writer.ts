@@ -4,6 +4,11 @@ import type { CarriedJournal, State, StateFile, StateManager, StateStore } from 
 import type { Notify, RecoverySettings } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 
+export interface FinalWrite {
+  /** The command has changed no object, so the stored state stays right if the write fails. */
+  readonly isRepeatable: boolean;
+}
+
 /** The journal's part in writing snapshots. */
 export interface SnapshotJournal {
   /** True if results reach other machines only through snapshots. */
@@ -150,13 +155,17 @@ export class SnapshotWriter {
   }
 
   /** Write the last snapshot of an operation, once `previous` has ended. */
-  async writeFinal(state: State, previous: Promise<unknown> | undefined): Promise<readonly Diagnostic[]> {
+  async writeFinal(
+    state: State,
+    previous: Promise<unknown> | undefined,
+    options?: FinalWrite,
+  ): Promise<readonly Diagnostic[]> {
     const stopped = this.stop();
     const prepared = this.#journal?.prepareSnapshot(true);
     this.#journal = undefined;
     await stopped;
     await previous;
-    return this.#write(state, prepared, this.#changes === 0 ? 0 : this.#changes + 1);
+    return this.#write(state, prepared, this.#changes === 0 ? 0 : this.#changes + 1, options);
   }
 
   /** Write no more intermediate snapshots, and wait for one that is under way. */
@@ -247,7 +256,12 @@ export class SnapshotWriter {
   }
 
   /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */
-  async #write(state: State, prepared: PreparedSnapshot | undefined, steps: number): Promise<readonly Diagnostic[]> {
+  async #write(
+    state: State,
+    prepared: PreparedSnapshot | undefined,
+    steps: number,
+    options?: FinalWrite,
+  ): Promise<readonly Diagnostic[]> {
     if (prepared?.ready !== undefined) await prepared.ready;
     this.#manager.setState(state);
     if (prepared !== undefined) this.#manager.setJournal(prepared.carried);
@@ -256,6 +270,7 @@ export class SnapshotWriter {
     const diagnostics = await this.#manager.persist({
       // The first snapshot of an apply has serial 1, even if that apply created nothing.
       raisesSerial: lacksProof || (this.#hasWrittenEmpty && this.#manager.storedSerial === 0),
+      isDispensable: options?.isRepeatable === true,
       minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
       onWrite: (serial, file) => {
         this.#attemptedSerial = serial;

@@ -41,7 +41,7 @@ import { RunJournal } from "./run-journal.js";
 import { saveWithMarks } from "./save-with-marks.js";
 import { SessionCopies, withoutImpliedBackup } from "./session-copies.js";
 import { type MarkedFile, SessionMarks } from "./session-marks.js";
-import { SnapshotWriter } from "./snapshot-writer.js";
+import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
 import { readOnlyOptions, type StateOptions } from "./state-options.js";
 import { createsToRecord, type UnknownCreate, unknownCreate, unknownCreatesOf } from "./unknown-creates.js";
 import { findWriter, type Writer, withNotes } from "./writer.js";
@@ -55,7 +55,7 @@ interface SessionParts extends OpenedStore {
 }
 
 /**
- * The state of one run, locked from `open` to `close`. A state that the backend rejects is written to
+ * The state of one run, locked from `open` to `close`. If the backend rejects the state of an apply, it is written to
  * `errored.tfstate`.
  */
 export class StateSession {
@@ -268,21 +268,21 @@ export class StateSession {
     return this.#saving ?? this.save(this.#snapshots.currentState);
   }
 
-  /** Write the final state. */
+  /** Write the final state of an apply, and rescue it if that fails. */
   save(state: State): Promise<SavedState> {
-    if (this.#isClosed) return Promise.resolve({ diagnostics: [sessionClosed] });
-    if (isReadOnlyMode(this.#parts.project.env)) return Promise.resolve({ diagnostics: [changeRefusal] });
-    this.#saving = this.#save(state, this.#saving);
-    return this.#saving;
+    return this.#saveInTurn(state, { isRepeatable: false });
   }
 
-  /** Like `save`, after an edit that is no apply. It first keeps the previous state, as the options ask. */
-  async saveEdit(state: State, sources: readonly MarkedFile[] = []): Promise<SavedState> {
-    if (isReadOnlyMode(this.#parts.project.env)) return { diagnostics: [changeRefusal] };
+  /** Write the state of a command that has changed no object. Nothing is rescued, because the command can be repeated. */
+  async saveRepeatable(state: State): Promise<readonly Diagnostic[]> {
+    return (await this.#saveInTurn(state, { isRepeatable: true })).diagnostics;
+  }
+
+  /** Like `saveRepeatable`. It first keeps the previous state, as the options ask. */
+  async saveEdit(state: State, sources: readonly MarkedFile[] = []): Promise<readonly Diagnostic[]> {
+    if (isReadOnlyMode(this.#parts.project.env)) return [changeRefusal];
     const kept = this.#isClosed ? [] : await this.copies.keep(state);
-    if (hasErrors(kept)) return { diagnostics: kept };
-    const saved = await saveWithMarks(this, state, sources);
-    return { ...saved, diagnostics: [...kept, ...saved.diagnostics] };
+    return hasErrors(kept) ? kept : [...kept, ...(await saveWithMarks(this, state, sources))];
   }
 
   /** Wait for pending writes, including those of abandoned work, then release the lock. */
@@ -396,12 +396,19 @@ export class StateSession {
     };
   }
 
-  async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
+  #saveInTurn(state: State, options: FinalWrite): Promise<SavedState> {
+    if (this.#isClosed) return Promise.resolve({ diagnostics: [sessionClosed] });
+    if (isReadOnlyMode(this.#parts.project.env)) return Promise.resolve({ diagnostics: [changeRefusal] });
+    this.#saving = this.#save(state, this.#saving, options);
+    return this.#saving;
+  }
+
+  async #save(state: State, previous: Promise<SavedState> | undefined, options: FinalWrite): Promise<SavedState> {
     const { project, encryption } = this.#parts;
-    const written = await this.#snapshots.writeFinal(state, previous);
+    const written = await this.#snapshots.writeFinal(state, previous, options);
     const isNew = (cause: Diagnostic) => !written.map(repeatKey).includes(repeatKey(cause));
     const diagnostics = [...this.#notices.splice(0), ...(this.#journal?.haltCause.filter(isNew) ?? []), ...written];
-    if (!hasErrors(written)) return { diagnostics };
+    if (options.isRepeatable || !hasErrors(written)) return { diagnostics };
     const errored = await keepErroredState(project, written, {
       manager: this.manager,
       snapshots: this.#snapshots,
