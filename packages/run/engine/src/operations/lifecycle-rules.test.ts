@@ -105,6 +105,31 @@ describe("prevent_destroy", () => {
     expect((await replanned(rules, "", { root: renamed, ...request })).includes(left)).toBe(isRefused);
   });
 
+  const forgetBase = "removed {\nfrom = test_object.base\nlifecycle { destroy = false }\n}\n";
+  const oldRule = protect("test_object.base");
+  it.each([
+    { what: "the same object", rules: oldRule, want: [left] },
+    { what: "the same object, which it replaces", rules: oldRule, body: 'fixed = "new"', want: [refused] },
+    { what: "the same object after a move", rules: oldRule, via: "between", want: [left] },
+    { what: "the same object under a renamed rule", rules: protect("test_object.next"), want: [] },
+    { what: "the same object under a further rule", rules: oldRule + protect("test_object.next"), want: [] },
+    { what: "the same object from a rule that is off", rules: protect("test_object.base", "false"), want: [] },
+    { what: "another object", rules: oldRule, imported: "other", want: [] },
+  ])("a plan that forgets an object and imports $what", async ({ rules, body = "", imported = "base", via, want }) => {
+    const cloud = new TestCloud();
+    const first = await applied({ "main.tf": 'resource "test_object" "base" { name = "base" }' }, { cloud });
+    const second = await applied({ "main.tf": 'resource "test_object" "other" { name = "other" }' }, { cloud });
+    const [resource] = (imported === "base" ? first : second).state.resources.values();
+    const { id } = JSON.parse([...resource.instances.values()][0].current.attributesJson);
+    const forget = via
+      ? `moved {\nfrom = test_object.base\nto = test_object.${via}\n}\n${forgetBase.replace("base", via)}`
+      : forgetBase;
+    const root = `${forget}import {\nto = test_object.next\nid = "${id}"\n}\nresource "test_object" "next" {\n${body}\n}`;
+    const context = await contextFor({ "main.tf": root, "landform.hcl": rules }, cloud);
+    const { diagnostics } = await plan(context, { ...planRequest, priorState: first.state });
+    expect(diagnostics.filter(({ severity }) => severity === "error").map(({ summary }) => summary)).toEqual(want);
+  });
+
   const errorsWith = async (files: Record<string, string>, request = {}) => {
     const cloud = new TestCloud();
     const first = { "main.tf": main, "m/main.tf": moduleWith("fixed = var.v") };

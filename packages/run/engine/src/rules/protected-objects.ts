@@ -5,6 +5,7 @@ import { type Dialect, hasFeature } from "@landform/dialect";
 import { isForgettingReplace, isReplace, type ResourceInstanceChange, ruleMatches } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
 import type { EvaluatedRule } from "./evaluate-rules.js";
+import { findReimports, moveOf } from "./reimported-objects.js";
 
 /**
  * An error for each change that destroys an object which a rule protects, at its old or new address. The finished list of
@@ -31,8 +32,9 @@ export function protectedObjects(
 }
 
 /**
- * An error for each rule that `moves` take objects out of. The state records a move even if the plan has no change for the
- * object, as with `-refresh-only`. Forgetting an object is allowed, and `protectedObjects` reports destroying it.
+ * An error for each rule that `moves` take objects out of, or `changes` that forget an object and import it again. The state
+ * records a move even if the plan has no change for the object, as with `-refresh-only`. Only forgetting an object is
+ * allowed, and `protectedObjects` reports destroying it.
  */
 export function unprotectedMoves(
   rules: readonly EvaluatedRule[],
@@ -40,20 +42,26 @@ export function unprotectedMoves(
   changes: readonly ResourceInstanceChange[],
 ): readonly Diagnostic[] {
   const protecting = rules.filter(({ preventDestroy }) => preventDestroy).map(({ config }) => config);
-  if (protecting.length === 0 || moves.length === 0) return [];
+  if (protecting.length === 0) return [];
+  const renames = [...moves, ...findReimports(changes).map(moveOf)];
+  if (renames.length === 0) return [];
   const ending = changes.filter((each) => destroysObject(each) || each.change.action === "forget");
   const gone = new Set(ending.map(({ address }) => formatAbsResourceInstance(address)));
-  const kept = moves.filter(({ to }) => !gone.has(formatAbsResourceInstance(to)));
+  const kept = renames.filter(({ to }) => !gone.has(formatAbsResourceInstance(to)));
   return Array.from(movesOutOfRules(kept, protecting, protecting), ([rule, own]) => unprotectedMoveError(rule, own));
 }
 
-/** `changes` with the addresses that their objects have in the stored state. A destroy plan's changes do not show moves. */
+/**
+ * `changes` with the addresses that their objects have in the stored state. A destroy plan's changes do not show moves, nor
+ * does the import of an object that the plan forgets.
+ */
 export function withStoredAddresses(
   changes: readonly ResourceInstanceChange[],
   moved: readonly AddressMove[],
 ): readonly ResourceInstanceChange[] {
-  if (moved.length === 0) return changes;
-  const origins = new Map(moved.map(({ from, to }) => [formatAbsResourceInstance(to), from]));
+  const renames = [...moved, ...findReimports(changes).map(moveOf)];
+  if (renames.length === 0) return changes;
+  const origins = new Map(renames.map(({ from, to }) => [formatAbsResourceInstance(to), from]));
   return changes.map((change) => {
     const previousAddress = origins.get(formatAbsResourceInstance(change.address));
     return previousAddress === undefined ? change : { ...change, previousAddress };
