@@ -388,3 +388,10 @@ Not fully searched: 1 of 5 roots: ../c (its source has not been fetched).\n`);
     expect(await lines("modules/pet")).toBe("1 root uses modules/pet:\n  a:module.pet  local  a/main.tf:1");
   });
 });
+
+it("lists a block that may take an output from the state of its own root", async () => {
+  const partial = 'terraform {\n  backend "s3" { bucket = "b" }\n}\n';
+  const own = `${reading('"app"')}output "image" { value = "x" }\n${taking("rollback", `${outputs}.image`)}`;
+  expect(await users(repository({ "main.tf": partial + own }), "output.image")).toEqual(["rollback?"]);
+  expect(await users(repository({ "main.tf": backend("other") + own }), "output.image")).toEqual([]);
+});

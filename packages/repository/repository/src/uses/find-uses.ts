@@ -72,11 +72,9 @@ function searchOnce(
 ) {
   let hasUnclearReads = false;
   const byName = Map.groupBy(earlier, ({ name }) => name);
-  const possibleOutputs: OtherRoots["possibleOutputs"] = (reader, cause) => {
+  const possibleOutputs: OtherRoots["possibleOutputs"] = (cause) => {
     hasUnclearReads = true;
-    return record(byName.keys(), (name) =>
-      either((byName.get(name) ?? []).flatMap((each) => asPossible(each, reader, cause))),
-    );
+    return record(byName.keys(), (name) => either((byName.get(name) ?? []).flatMap((each) => asPossible(each, cause))));
   };
   const uses: Use[] = [];
   const carriers: Carrier[] = [];
@@ -98,8 +96,8 @@ function searchOnce(
   return { uses: uses.sort(byPlace), gaps, carriers, hasUnclearReads };
 }
 
-function asPossible({ root, flow }: Carrier, reader: RootFlows, cause: string | undefined): readonly Flow[] {
-  if (root === reader.root || (cause === undefined && root.loaded?.location !== undefined)) return [];
+function asPossible({ root, flow }: Carrier, cause: string | undefined): readonly Flow[] {
+  if (cause === undefined && root.loaded?.location !== undefined) return [];
   const detail =
     cause ??
     `The files do not say where the state of ${root.source.name} is. A root block with its workspace or its backend's arguments would settle it.`;

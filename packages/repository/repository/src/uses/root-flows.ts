@@ -32,7 +32,7 @@ export interface OtherRoots {
    * The outputs of the roots that a read may mean, each with a doubt. `cause` says why the read is unclear. Without it, the
    * read names a state that no root is known to own.
    */
-  readonly possibleOutputs: (reader: RootFlows, cause?: string) => Flow;
+  readonly possibleOutputs: (cause?: string) => Flow;
   /** Called for a read that fails unless the state has an output which its root no longer declares. */
   readonly onUndeclared?: (read: { reader: RootFlows; owner: RootFlows; output: string; range: SourceRange }) => void;
 }
@@ -98,7 +98,7 @@ export class RootFlows {
   #dependencyOutputs(file: string | undefined, label: string, hasMocks: boolean): Flow {
     if (file === undefined) {
       const cause = `The config_path of dependency.${label} is not known before planning. A literal path would settle it.`;
-      return this.#others.possibleOutputs(this, cause);
+      return this.#others.possibleOutputs(cause);
     }
     const owner = this.#others.unitIn(path.dirname(file));
     return owner ? this.#outputsOf(owner, () => hasMocks) : unrelated;
@@ -113,9 +113,7 @@ export class RootFlows {
     const distinct = [...new Map(reads.map((read) => [JSON.stringify(read.location), read])).values()];
     const cause = `${address} has no instance with the values that the files give. A root block with the other values would settle it.`;
     const found =
-      all.length === 0
-        ? this.#others.possibleOutputs(this, cause)
-        : either(distinct.map((read) => this.#outputsRead(read)));
+      all.length === 0 ? this.#others.possibleOutputs(cause) : either(distinct.map((read) => this.#outputsRead(read)));
     const outputs =
       distinct.length > 1 && wanted.includes(computedKey) ? noted(found, { doubt: computedKeyDoubt }) : found;
     return recordOf(block.type === "tfe_outputs" ? { values: outputs, nonsensitive_values: outputs } : { outputs });
@@ -124,9 +122,9 @@ export class RootFlows {
   #outputsRead({ address, block, location, owners }: LinkedRoot["reads"][number]): Flow {
     if (location === undefined) {
       const cause = `The state that ${address} reads is not known before planning. Giving its variables values in a root block would settle it.`;
-      return this.#others.possibleOutputs(this, cause);
+      return this.#others.possibleOutputs(cause);
     }
-    if (owners.length === 0) return this.#others.possibleOutputs(this);
+    if (owners.length === 0) return this.#others.possibleOutputs();
     const defaults = argumentOf(block.body, "defaults");
     const hasDefault = (name: string): boolean =>
       defaults !== undefined && (defaults.kind !== "object" || keysOf(defaults).some((key) => key.name === name));
