@@ -31,6 +31,24 @@ describe("lint", () => {
     ]);
   });
 
+  const generating = (contents) =>
+    `generate "g" {\n path = "g.tf"\n if_exists = "overwrite"\n contents = ${contents}\n}\n`;
+  it.each([
+    { what: "a generated file", unit: generating('"locals { a = local.tags }"'), kept: ["tags"] },
+    { what: "a file of its own", files: { "live/more.tf": 'output "o" { value = local.tags }' }, kept: ["tags"] },
+    { what: "a file that it cannot know", unit: generating('run_cmd("echo")'), kept: ["tags", "tag"] },
+    { what: "nothing", kept: [] },
+  ])("keeps the local values that a unit with a remote source uses in $what", async ({ unit = "", files, kept }) => {
+    const box = sandbox({
+      ".git/HEAD": "",
+      "modules/app/main.tf": `${versions}locals {\n  tags = 1\n  tag = 2\n}\n`,
+      "live/terragrunt.hcl": `terraform { source = "git::https://git.example.com/infra.git//modules/app" }\n${unit}`,
+      ...files,
+    });
+    await box.run(["lint", "-recursive", "-fix"]);
+    expect(box.read("modules/app/main.tf").match(/tags?/g) ?? []).toEqual(kept);
+  });
+
   it("fixes files as they were saved, and keeps what a linked file gives another module", async () => {
     const savers: Record<string, (text: string) => Buffer> = {
       utf16: (text) => Buffer.from(`\ufeff${text}`.replaceAll("\n", "\r\n"), "utf16le"),

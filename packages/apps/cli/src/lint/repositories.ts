@@ -7,7 +7,8 @@ import { openRepository, type Repository, repositoryTop } from "@landform/reposi
 import { ancestorsOf, findGitTop, isWithin, withSlashes } from "@landform/system";
 import { linkedFiles } from "./find-modules.js";
 
-export interface ModuleSurroundings extends Pick<LintContext, "isFragment" | "isShared" | "undeclaredReads"> {
+export interface ModuleSurroundings
+  extends Pick<LintContext, "isFragment" | "isShared" | "mayBeUsedRemotely" | "undeclaredReads"> {
   readonly environments: readonly Environment[];
 }
 
@@ -15,6 +16,7 @@ export interface ModuleSurroundings extends Pick<LintContext, "isFragment" | "is
 export class Repositories {
   readonly #opened = new Map<string, Repository>();
   readonly #units = new Map<Repository, ReadonlyMap<string | undefined, readonly Environment[]>>();
+  readonly #remoteUses = new Map<Repository, Awaited<ReturnType<Repository["remoteUseTest"]>>>();
   readonly #linkTargets = new Map<string, ReadonlySet<string>>();
 
   /** What the repository says about the module in `directory`. Paths are absolute if `directory` is, and else relative. */
@@ -27,7 +29,11 @@ export class Repositories {
     };
     const environments = await repository.ownEnvironmentsOf(directory);
     const undeclaredReads = await repository.undeclaredReadsIn(directory);
-    return { environments, isFragment: await repository.isAddedToUnits(directory), isShared, undeclaredReads };
+    const remoteUse = this.#remoteUses.get(repository) ?? (await repository.remoteUseTest());
+    this.#remoteUses.set(repository, remoteUse);
+    const mayBeUsedRemotely = (address: string): boolean => remoteUse(path.resolve(directory), address);
+    const isFragment = await repository.isAddedToUnits(directory);
+    return { environments, isFragment, isShared, mayBeUsedRemotely, undeclaredReads };
   }
 
   /** The errors of a Terragrunt file, and the units that it describes. */

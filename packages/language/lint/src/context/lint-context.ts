@@ -10,6 +10,8 @@ export interface LintContext {
   readonly environments?: readonly Environment[];
   /** Whether other modules have a link to this file. They may use the declarations that this one does not. */
   readonly isShared?: (path: string) => boolean;
+  /** Whether a unit whose source is remote, and so could be this module, may use a local value such as `local.tags`. */
+  readonly mayBeUsedRemotely?: (address: string) => boolean;
   /** A unit adds the directory's files to another module, so they are no whole module. */
   readonly isFragment?: boolean;
   /** The other files in which environments set values, such as a unit's `terragrunt.hcl`. */

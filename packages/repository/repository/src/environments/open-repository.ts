@@ -13,6 +13,7 @@ import { readRootsFile } from "../find/roots-file.js";
 import type { Picture } from "../picture/picture.js";
 import type { RootSource, UnitOrigin } from "../root-source.js";
 import type { TemplatePlaces } from "../units/placed-units.js";
+import { createRemoteUseTest, type RemoteUseTest } from "../units/remote-units.js";
 import { unitFileNames } from "../units/unit-file.js";
 import type { UndeclaredReads } from "../uses/undeclared-reads.js";
 import { autoLoadedVariableFiles } from "./given-values.js";
@@ -214,6 +215,13 @@ export class Repository {
       directories.includes(run.directory) ||
       (isAutomatic && [run.module, run.directory].includes(path.dirname(target)));
     return this.#describe(layout.allRuns().filter(isReader));
+  }
+
+  /** Tests whether a unit with a remote source may use a local value. It is valid until a file changes. */
+  async remoteUseTest(): Promise<RemoteUseTest> {
+    await this.#currentLayout();
+    const drafts = [...this.#units.values()].flatMap(({ origin }) => (origin.kind === "unit" ? origin.draft : []));
+    return createRemoteUseTest(drafts, this.#files);
   }
 
   /** Whether a unit copies this directory's configuration files into another module. */

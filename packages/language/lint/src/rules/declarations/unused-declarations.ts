@@ -29,7 +29,7 @@ export const unusedDeclarations: Rule = {
       yield {
         range,
         detail,
-        fix: unlessShared(removeLocal(module, name)),
+        fix: context.mayBeUsedRemotely?.(`local.${name}`) ? undefined : unlessShared(removeLocal(module, name)),
         ids: [unusedDeclarations.id, unusedLocal.id],
       };
     }
