@@ -137,6 +137,12 @@ describe.each([
       expect(await lastAuthor()).toEqual({ source, user, command: "apply", commit: later, isDirty: true });
       await run("destroy -auto-approve");
       expect(await lastAuthor()).toEqual({ source, user, command: "destroy", commit: last });
+      box.write({ "app/notes.txt": "", "app/.terraform/modules/m/main.tf": "" });
+      await run("apply -auto-approve");
+      expect(await lastAuthor()).toEqual({ source, user, command: "apply", commit: last });
+      box.write({ "app/new module/main.tf": "" });
+      await run("state rm terraform_data.a[0]");
+      expect(await lastAuthor()).toEqual({ source, user, command: "state rm", commit: last, isDirty: true });
     });
 
     it("says that a bucket keeps no versions", async () => {

@@ -1,7 +1,9 @@
+import path from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
 import { newLockInfo } from "@landform/backends";
 import type { Checkout } from "@landform/plan";
 import { encodeNote, overrideStore, type StateStore } from "@landform/state";
-import { findGitTop, runGit } from "@landform/system";
+import { findGitTop, isWithin, runGit } from "@landform/system";
 import type { Project } from "../project.js";
 import { declinesRecovery } from "./recovery-settings.js";
 
@@ -53,13 +55,39 @@ export function withNotes(
 const gitTimeoutMs = 10_000;
 
 /** Undefined if Git does not tell, which never stops a run. */
-async function checkoutOf({ directory, lockDirectory = directory, env }: Project): Promise<Checkout | undefined> {
-  if (findGitTop(lockDirectory) === undefined) return undefined;
+async function checkoutOf(project: Project): Promise<Checkout | undefined> {
+  const { directory, lockDirectory = directory, dataDirectory, env } = project;
+  const top = findGitTop(lockDirectory);
+  if (top === undefined) return undefined;
   // These options keep Git from writing its index, and from starting a file monitor.
   const readOnly = ["--no-optional-locks", "-c", "core.fsmonitor="];
-  const status = ["status", "--porcelain=v2", "--branch", "--no-ahead-behind", "--untracked-files=no", "--no-renames"];
+  const status = [
+    "status",
+    "--porcelain=v2",
+    "--branch",
+    "--no-ahead-behind",
+    "--untracked-files=all",
+    "--no-renames",
+    "-z",
+  ];
   const result = await runGit([...readOnly, ...status], { directory: lockDirectory, env, timeoutMs: gitTimeoutMs });
   if (result.kind !== "finished" || result.exitCode !== 0) return undefined;
-  const commit = /^# branch\.oid ([0-9a-f]+)$/m.exec(result.stdout)?.[1];
-  return commit === undefined ? undefined : { commit, isDirty: /^[12u] /m.test(result.stdout) };
+  const entries = result.stdout.split("\0");
+  const [commit] = entries.flatMap((entry) => /^# branch\.oid ([0-9a-f]+)$/.exec(entry)?.[1] ?? []);
+  const untracked = entries.flatMap((entry) => (entry.startsWith("? ") ? entry.slice(2) : []));
+  const isDirty =
+    entries.some((entry) => /^[12u] /.test(entry)) ||
+    untracked.some((file) => isOwnConfiguration(file) && !isWithin(path.join(top, file), dataDirectory.path));
+  return commit === undefined ? undefined : { commit, isDirty };
+}
+
+const settingsFile = /^(?:landform(?:\.roots)?|terragrunt(?:\.stack)?)\.hcl(?:\.json)?$/;
+/** What commands download or generate from the committed files. */
+const generatedPath =
+  /(?:^|\/)(?:(?:\.terraform[^/]*|\.terragrunt-(?:cache|stack)|cdktf\.out|node_modules)\/|landform\.generated\.tf\.json$)/;
+
+/** Other untracked files, such as a saved plan, are no change of the code. */
+function isOwnConfiguration(file: string): boolean {
+  const name = path.posix.basename(file);
+  return (isConfigurationFile(name) || settingsFile.test(name)) && !generatedPath.test(file);
 }
