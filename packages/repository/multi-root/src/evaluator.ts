@@ -1,6 +1,6 @@
 import type { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
-import type { RootsDirectory } from "@landform/repository/roots";
+import type { CdktfApp, Directory, RootsDirectory } from "@landform/repository/roots";
 import type { Evaluator, FoundRoots, GeneratedDirectories, UnitEvaluator } from "@landform/repository/search";
 import { openUninitialized } from "@landform/repository/states";
 import type { Filter, UnitReader } from "@landform/terragrunt";
@@ -16,6 +16,8 @@ import type { UnitTree } from "./units/unit-tree.js";
 export class RunEvaluator implements Evaluator {
   readonly #options: RootsOptions;
   #units: { readonly tree: UnitTree; readonly storedFilters: readonly Filter[] } | undefined;
+  /** The directories of the apps that have run. */
+  readonly #apps = new Set<string>();
   #stackSources: ReadonlyMap<string, Uint8Array> | undefined;
 
   constructor(options: RootsOptions) {
@@ -27,12 +29,22 @@ export class RunEvaluator implements Evaluator {
     return this.#units?.tree.runner.reader;
   }
 
-  async generate(directory: RootsDirectory, diags: DiagnosticList): Promise<GeneratedDirectories> {
-    const app = await synthesizeCdktfApp(directory.path, this.#options.env, this.#options.units, diags);
-    if (diags.hasErrors) return { directories: [] };
-    const searched = await directoriesWithStacks(directory, () => runnerOptions(this.#options), diags);
+  /** A search that starts again at a roots file further down does not run an app twice. */
+  async runApp(directory: string, diags: DiagnosticList): Promise<CdktfApp | undefined> {
+    const reusesStacks = this.#options.units.reusesStacks === true || this.#apps.has(directory);
+    this.#apps.add(directory);
+    return synthesizeCdktfApp(directory, this.#options.env, { ...this.#options.units, reusesStacks }, diags);
+  }
+
+  async generate(
+    directory: RootsDirectory,
+    listed: readonly Directory[],
+    diags: DiagnosticList,
+  ): Promise<GeneratedDirectories> {
+    const options = () => runnerOptions(this.#options);
+    const searched = await directoriesWithStacks(directory, options, diags, directory.path, listed);
     this.#stackSources = searched.stacks?.sources;
-    return { ...searched, app };
+    return searched;
   }
 
   async programHasBackend(directory: string): Promise<boolean> {

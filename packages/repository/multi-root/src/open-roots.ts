@@ -26,12 +26,10 @@ export async function openRootsNamed(
   const diags = new DiagnosticList();
   const sources = new Map<string, Uint8Array>();
   const evaluator = new RunEvaluator(options);
-  const { directory, base, onDemand } = options;
+  const { directory, base, onDemand, selection } = options;
   const stages = environmentsNamedBy(options.named ?? []);
-  const found = await searchRoots({ directory, base, only, stages, patterns: onDemand?.patterns }, evaluator, {
-    diags,
-    sources,
-  });
+  const request = { directory, base, only, stages, selection, patterns: onDemand?.patterns };
+  const found = await searchRoots(request, evaluator, { diags, sources });
   if (found && only === undefined && path.isAbsolute(options.env.TF_DATA_DIR ?? "")) diags.add(sharedDataDirectory);
   const opened = found && !diags.hasErrors && (await assembleRootSet(found, { options, evaluator, sources }, diags));
   return {
@@ -53,7 +51,7 @@ async function assembleRootSet(
   { options, evaluator, sources }: Opening,
   diags: DiagnosticList,
 ): Promise<Partial<RootSet> | undefined> {
-  const { naming, stacks } = found;
+  const { naming, stacks, unknownStacks } = found;
   const { scanner } = found.directory;
   const { moves, ...blocks } = found.blocks;
   const opened = await openDeclaredRoots(found.plainRoots, options, { scanner, sources }, diags);
@@ -71,7 +69,7 @@ async function assembleRootSet(
   };
   const past = { ...blocks, naming, env: options.env, openCopy: createCommitCopyOpener(options, naming) };
   const outer = once(() => rootsOutsideSet(found, options, evaluator.unitReader));
-  return { roots, unevaluated, outer, moves, past, stacks, storedFilters, chooseAgain, scanner };
+  return { roots, unevaluated, outer, moves, past, stacks, unknownStacks, storedFilters, chooseAgain, scanner };
 }
 
 /** Options with which opening reads no state, and starts only the programs that the paths of dependencies need. */
@@ -89,7 +87,9 @@ function createCommitCopyOpener(options: RootsOptions, naming: RootNaming): Root
   const launchDirectory = options.launchDirectory ?? naming.directory;
   return (base, only) => {
     const directory = path.join(base, naming.inFile("."));
-    const inCopy = { ...options, base, directory, launchDirectory, onDemand: undefined };
+    // An app's output there is a link into the working tree, whose stacks the earlier code must not overwrite.
+    const units = { ...options.units, reusesStacks: true };
+    const inCopy = { ...options, base, directory, launchDirectory, units, onDemand: undefined, selection: undefined };
     return openRootsNamed(only === undefined ? asGraph(inCopy) : inCopy, only);
   };
 }

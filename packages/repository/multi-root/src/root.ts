@@ -77,6 +77,8 @@ export interface RootSet {
   readonly directory: string;
   readonly roots: ReadonlyMap<string, Root>;
   readonly unevaluated?: UnevaluatedUnits | undefined;
+  /** For each CDKTF app that has not been run, a name that stands for all of its stacks. */
+  readonly unknownStacks?: readonly string[] | undefined;
   /** The other roots of the checkout, if no roots file says which belong together. They take part only in checks. */
   readonly outer?: (() => Promise<readonly RootSource[]>) | undefined;
   /** The path to `directory` from where the command was typed, for the commands that messages suggest. */

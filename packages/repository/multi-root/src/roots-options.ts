@@ -3,6 +3,7 @@ import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { SharedDownloads } from "@landform/installer";
 import type { ProjectOptions, VariableOption } from "@landform/project";
+import type { StackSelection } from "@landform/repository/search";
 import { type ProcessEnvironment, withSlashes } from "@landform/system";
 import type { AppCommand } from "./cdktf/synthesize.js";
 import type { UnitCommand } from "./root-unit.js";
@@ -38,6 +39,8 @@ export interface RootsOptions {
   readonly offline?: boolean;
   /** Leave the choice of each root's dialect until the root is needed. See `Root.chooseDialect`. */
   readonly onDemand?: OnDemand | undefined;
+  /** What a command that runs many roots may select. Without it, only a CDKTF app in the base directory is run. */
+  readonly selection?: StackSelection | undefined;
   /** Set by a command that opens the roots of several commits, so that it downloads each package once. */
   readonly downloads?: SharedDownloads | undefined;
   readonly units: UnitCommand & AppCommand;

@@ -37,9 +37,7 @@ export interface StackFailure extends Pick<GeneratedComponent, "madeFrom"> {
 
 /** What the app of a CDK for Terraform project has generated. */
 export interface CdktfApp {
-  /** The absolute path of the directory that the app writes to. */
-  readonly output: string;
-  /** The path of each stack, relative to the project, with the paths of the stacks that it depends on. */
+  /** The absolute path of each stack, with those of the stacks that it depends on. */
   readonly stacks: ReadonlyMap<string, readonly string[]>;
 }
 

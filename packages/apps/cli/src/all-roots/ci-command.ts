@@ -135,7 +135,8 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           run,
           openRoots: async (own, downloads) => {
             const options = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
-            const opened = await openCiRoots({ ...options, downloads, onDemand: onDemandIn(context) });
+            const opening = { downloads, onDemand: onDemandIn(context), selection: { patterns: [] } };
+            const opened = await openCiRoots({ ...options, ...opening });
             const job = { set: opened.value, selection, run };
             if (!hasOpened) await showOverridesOfRoots(context, ["init", runs], job, backendConfig.length);
             hasOpened = true;

@@ -176,17 +176,19 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         runsOnlySelected.test(name) &&
         parsed.args.length === 0 &&
         !furtherSelection.some((each) => parsed.given.has(each));
+      const planFile = parsed.args.length === definition.mostArguments ? parsed.args.at(-1) : undefined;
       const options = await rootsOptionsHere(context, variables.options, {
         ...typed,
         onErrorRule: (directory, rule) => results.noteErrorRule(relativePath(process.cwd(), directory), rule),
         filters: filters.filters,
         presetVariables: variableOptions(preset, {}).options.length,
-        hasSavedPlan: parsed.args.length > 0 && parsed.args.length === definition.mostArguments,
+        reusesStacks: planFile !== undefined,
       });
-      const planFile = options.units.hasSavedPlan ? parsed.args.at(-1) : undefined;
       const named = [...common.root, ...(planFile === undefined ? [] : await rootsInPlanFile(planFile))];
       const onDemand = { ...onDemandIn(context), patterns: selectsByPath ? common.root : undefined };
-      const { value: set, diagnostics } = await openRootsWithStages({ ...options, onDemand, named });
+      const followsLinks = selection.withDependencies || selection.withDependents;
+      const opening = { ...options, onDemand, named, selection: { patterns: named, followsLinks } };
+      const { value: set, diagnostics } = await openRootsWithStages(opening);
       if (report(context, diagnostics, { sources: set.sources })) return 1;
       const say = printsDocument ? context.terminal.err : context.terminal.out;
       const found = rootNamesInWorkingDirectory(set);

@@ -347,6 +347,7 @@ async function openSet(call: Call, directory: string, options: OpenAllOptions, c
     dialect: typeof dialect === "object" ? nameOf(dialect) : dialect,
     env: projectEnvironment(options),
     variables: [...files, variablesOption(variables, diags)],
+    selection: { patterns: [] },
     units: { command, args: [], print, initializes: options.init !== false, signal: call.signal },
     project: (chosen) => ({
       providers: providersOf(call, { providers: options.providers }, chosen),

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type DiagnosticSink, fileProblem, isRecord } from "@landform/diagnostics";
-import { type CdktfApp, rootError, rootName } from "@landform/repository/roots";
+import { type CdktfApp, rootError } from "@landform/repository/roots";
 import {
   findProgram,
   mergeEnvironments,
@@ -14,16 +14,13 @@ import {
 import type { UnitCommand } from "../root-unit.js";
 
 export interface AppCommand extends Pick<UnitCommand, "print" | "signal"> {
-  /** Whether the command uses a saved plan, in which case already synthesized stacks are reused. */
-  readonly hasSavedPlan?: boolean;
+  /** Run the app only if it has no output yet. A new run could replace the assets that a saved plan refers to. */
+  readonly reusesStacks?: boolean;
 }
 
 type Json = Readonly<Record<string, unknown>>;
 
-/**
- * Run the CDKTF app in `directory` and list its stacks. Returns undefined if there is no `cdktf.json`, and after
- * errors.
- */
+/** Run the CDKTF app in the absolute path `directory`, and list its stacks. Undefined after errors. */
 export async function synthesizeCdktfApp(
   directory: string,
   env: ProcessEnvironment,
@@ -31,7 +28,7 @@ export async function synthesizeCdktfApp(
   diags: DiagnosticSink,
 ): Promise<CdktfApp | undefined> {
   const file = path.join(directory, "cdktf.json");
-  const config = existsSync(file) ? readObject(file, diags) : undefined;
+  const config = readObject(file, diags);
   if (config === undefined) return undefined;
   const { app, output: written = "cdktf.out", context } = config;
   if (typeof app !== "string" || app.trim() === "" || typeof written !== "string") {
@@ -41,8 +38,7 @@ export async function synthesizeCdktfApp(
   }
   const output = path.resolve(directory, written);
   const manifestFile = path.join(output, "manifest.json");
-  // Do not synthesize again for a saved plan, because that could replace the assets that the plan refers to.
-  if (!command.hasSavedPlan || !existsSync(manifestFile)) {
+  if (!command.reusesStacks || !existsSync(manifestFile)) {
     const settings = {
       CDKTF_OUTDIR: written,
       CDKTF_CONTINUE_SYNTH_ON_ERROR_ANNOTATIONS: "true",
@@ -50,18 +46,17 @@ export async function synthesizeCdktfApp(
     };
     const problem = await runApp(app, directory, appEnvironment(env, settings, directory), manifestFile, command);
     if (problem !== undefined) {
-      diags.add(rootError("Failed to synthesize the stacks", `The app in cdktf.json, "${app}", ${problem}`));
+      diags.add(rootError("Failed to synthesize the stacks", `The app in ${file}, "${app}", ${problem}`));
       return undefined;
     }
   }
   const stacks = Object.values(Object(readObject(manifestFile, diags)?.stacks)).filter(isRecord);
   for (const stack of stacks) reportAnnotations(stack, diags);
-  const pathOf = (stack: Json): string =>
-    rootName(path.relative(directory, path.join(output, String(stack.workingDirectory))));
+  const pathOf = (stack: Json): string => path.resolve(output, String(stack.workingDirectory));
   const paths = new Map(stacks.map((stack) => [stack.constructPath, pathOf(stack)]));
   const dependenciesOf = (stack: Json): readonly string[] =>
     [stack.dependencies].flat().flatMap((each) => paths.get(each) ?? []);
-  return { output, stacks: new Map(stacks.map((stack) => [pathOf(stack), dependenciesOf(stack)])) };
+  return { stacks: new Map(stacks.map((stack) => [pathOf(stack), dependenciesOf(stack)])) };
 }
 
 function appEnvironment(env: ProcessEnvironment, settings: ProcessEnvironment, directory: string): ProcessEnvironment {

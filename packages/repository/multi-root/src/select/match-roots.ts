@@ -91,6 +91,7 @@ export async function matchRoots(
   // An exact exclusion need not match, because scripts for Terragrunt also exclude directories that have no unit.
   const unmatched = [...included, ...excluded.filter((each) => !each.startsWith("="))]
     .filter((pattern) => !names.some((name) => matches(name, pattern)) && !matchesRemoved(set, pattern))
+    .filter((pattern) => !excluded.includes(pattern) || !matchesUnknownStacks(set, pattern))
     .filter((pattern) => !allowsStages(pattern) && !mixed.includes(pattern))
     .map((pattern) => {
       const fromRootsFile = set.past?.naming.shown(pattern) ?? pattern;
@@ -188,6 +189,11 @@ function matchesRemoved({ directory, past }: RootSet, pattern: string): boolean 
     const root = { name, settings: instance === undefined ? {} : { instance } };
     return matchesPatternTypedIn(directory, root, pattern.replace(/^=/, ""), isAtOrBelow);
   });
+}
+
+/** An app that is excluded is not run, so none of its stacks may exist. */
+function matchesUnknownStacks({ directory, unknownStacks = [] }: RootSet, pattern: string): boolean {
+  return unknownStacks.some((name) => matchesPatternTypedIn(directory, { name, settings: {} }, pattern, isAtOrBelow));
 }
 
 /** A sentence that names the roots at or below the working directory. */

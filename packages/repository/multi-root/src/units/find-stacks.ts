@@ -22,8 +22,8 @@ export async function directoriesWithStacks(
   options: () => Promise<GenerateOptions>,
   diags: DiagnosticSink,
   base = roots.path,
+  existing = roots.list(diags, base),
 ): Promise<SearchedDirectories> {
-  const existing = roots.list(diags, base);
   const stackDirectories = existing
     .filter(
       ({ name, entries }) =>

@@ -22,8 +22,15 @@ export interface SearchResult {
    * An error for each directory that may not be a root, by path. It stops only a command that selects that directory.
    */
   readonly doubts: ReadonlyMap<string, Diagnostic>;
-  /** For a CDK for Terraform app: by path, the stacks that each stack depends on. */
-  readonly appStacks?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** The stacks of CDK for Terraform apps, by path. */
+  readonly appStacks?: ReadonlyMap<string, AppStack> | undefined;
+}
+
+export interface AppStack {
+  /** The absolute path of the app's directory. */
+  readonly app: string;
+  /** The paths of the stacks that it depends on. */
+  readonly dependencies: readonly string[];
 }
 
 export interface ConnectedRoot extends DeclaredRoot {
@@ -66,14 +73,14 @@ export class RootConnections {
     const { appStacks, doubts } = this.#found;
     const stack = this.#terramate.get(pathOf(root));
     const inApp = appStacks?.get(pathOf(root));
-    let settings = this.#names.resolve(root, inApp ?? stack?.after ?? [], diags);
+    let settings = this.#names.resolve(root, inApp?.dependencies ?? stack?.after ?? [], diags);
     const problems = [
       doubts.get(pathOf(root)) ?? [],
       removedRootExistsErrors(root.name, this.#directory.file.removals),
     ].flat();
     if (inApp !== undefined) {
       // A CDKTF stack may be generated from any file in the app's directory.
-      settings = { ...settings, isAppStack: true, filesRead: [...(settings.filesRead ?? []), this.#directory.path] };
+      settings = { ...settings, isAppStack: true, filesRead: [...(settings.filesRead ?? []), inApp.app] };
     } else if (stack !== undefined) {
       const filesRead = [...(settings.filesRead ?? []), ...stack.watched];
       settings = { ...settings, filesRead, wants: this.#names.dependenciesInDirectories(stack.wants, root) };

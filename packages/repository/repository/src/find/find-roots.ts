@@ -56,17 +56,29 @@ export function findRoots(
       .filter(({ directory, scanned }) => isCalled(directory) && scanned.hasOwnState())
       .map(({ name }) => [name, rootOrModuleError(name)]),
   );
-  const testEnvironment = hasTopLevelTestEnvironment(modules) ? /(?:^|\/)test(?=\/|$)/ : /\/test(?=\/|$)|^test$/;
+  const hasTestEnvironment = hasTopLevelTestEnvironment(modules);
   const isRoot = (module: FoundModule): boolean => {
     const { name, directory, scanned } = module;
     if (labelled.has(name) || scanned.hasTerragruntFile || doubts.has(name)) return true;
     if (isCalled(directory) || onlySharesFiles(module)) return false;
     if (!inSample.test(name) && !inLibrary.test(name)) return true;
-    // A directory such as `envs/test` is an environment, not a sample, if it has a backend.
-    return !inSample.test(name.replace(testEnvironment, "")) && scanned.hasBackend();
+    return !isSampleDespiteBackend(name, hasTestEnvironment) && scanned.hasBackend();
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
   return { paths: paths.sort(compareStrings), doubts };
+}
+
+/** Whether the directory `name` is an example or a fixture. Like all of `names`, it has a backend. */
+export function isSampleDirectory(name: string, names: readonly string[]): boolean {
+  const isTestOf = (other: string): boolean =>
+    environments.test(other) && other.replace(environments, "test/") === name;
+  return isSampleDespiteBackend(name, names.some(isTestOf));
+}
+
+/** A directory such as `envs/test` is an environment, not a sample, if it has a backend. */
+function isSampleDespiteBackend(name: string, hasTestEnvironment: boolean): boolean {
+  const testEnvironment = hasTestEnvironment ? /(?:^|\/)test(?=\/|$)/ : /\/test(?=\/|$)|^test$/;
+  return inSample.test(name.replace(testEnvironment, ""));
 }
 
 interface FoundModule extends Directory {

@@ -6,8 +6,14 @@ import type { CdktfApp, GeneratedStacks } from "../root-stacks.js";
 
 /** Runs the user's code for a search. This package starts no program and writes no file itself. */
 export interface Evaluator {
-  /** Run a CDK for Terraform app and generate Terragrunt's stacks. Then list the directories that may be roots. */
-  readonly generate: (directory: RootsDirectory, diags: DiagnosticList) => Promise<GeneratedDirectories>;
+  /** Run the CDK for Terraform app in the absolute path `directory`. Undefined after errors. */
+  readonly runApp: (directory: string, diags: DiagnosticList) => Promise<CdktfApp | undefined>;
+  /** Generate the Terragrunt stacks among the `listed` directories. Then list the directories that may be roots. */
+  readonly generate: (
+    directory: RootsDirectory,
+    listed: readonly Directory[],
+    diags: DiagnosticList,
+  ) => Promise<GeneratedDirectories>;
   /** Run the TypeScript in the absolute path `directory`, to see whether it declares a backend. */
   readonly programHasBackend: (directory: string) => Promise<boolean>;
   /** Called once, and only if there are Terragrunt units. */
@@ -17,7 +23,6 @@ export interface Evaluator {
 export interface GeneratedDirectories {
   readonly directories: readonly Directory[];
   readonly stacks?: GeneratedStacks | undefined;
-  readonly app?: CdktfApp | undefined;
 }
 
 export interface UnitEvaluator {
@@ -43,4 +48,13 @@ export interface SearchRequest {
    * depend on are then not evaluated.
    */
   readonly patterns?: readonly string[] | undefined;
+  /** Set by a command that runs many roots. Every CDK for Terraform app whose stacks it may select is then run. */
+  readonly selection?: StackSelection | undefined;
+}
+
+export interface StackSelection {
+  /** As for `-root`. Without any, all roots at or below the working directory. */
+  readonly patterns: readonly string[];
+  /** The command also selects dependencies or dependents, which can be anywhere. */
+  readonly followsLinks?: boolean;
 }

@@ -12,9 +12,10 @@ import { findRootsFile, isOutside, RootNaming } from "../find/working-directory.
 import { rootError } from "../root.js";
 import type { GeneratedStacks } from "../root-stacks.js";
 import type { Evaluator, SearchRequest } from "./evaluator.js";
+import { anyStackIn, appWritingTo, findApps } from "./find-apps.js";
 import { type FoundUnits, findUnits } from "./find-units.js";
 import type { FoundUnit } from "./read-units.js";
-import { rootsOfCdktfApp } from "./stack-roots.js";
+import { type SearchedApp, withAppStacks } from "./stack-roots.js";
 
 /** The roots that one command follows, named by their paths from its working directory. */
 export interface FoundRoots {
@@ -27,6 +28,8 @@ export interface FoundRoots {
   readonly unread: readonly string[];
   readonly blocks: RootBlocks;
   readonly stacks: GeneratedStacks | undefined;
+  /** For each CDK for Terraform app that has not been run, a name that stands for all of its stacks. */
+  readonly unknownStacks: readonly string[];
 }
 
 /** Where the results of a search go besides its value. */
@@ -46,8 +49,8 @@ export async function searchRoots(
   { diags, sources }: SearchReport,
 ): Promise<FoundRoots | undefined> {
   const own = new DiagnosticList();
-  const directory = new RootsDirectory(request.base ?? findBaseDirectory(request.directory), own);
-  const found = await searchDirectories(directory, evaluator, own);
+  const directory = new RootsDirectory(request.base ?? findBaseDirectory(request), own);
+  const found = await searchDirectories(directory, request, evaluator, own);
   const nested = found && request.base === undefined && directory.soleRootsFileBelow(found.directories, found.paths);
   if (nested)
     return searchRoots({ ...request, base: path.join(request.directory, nested) }, evaluator, { diags, sources });
@@ -64,26 +67,33 @@ interface Search extends SearchReport, Pick<FoundRoots, "directory" | "naming"> 
 }
 
 /** The directory of the roots file that applies in `directory`. A CDK for Terraform app ignores any above it. */
-function findBaseDirectory(directory: string): string {
+function findBaseDirectory({ directory, selection }: SearchRequest): string {
   if (existsSync(path.join(directory, "cdktf.json"))) return directory;
-  return findRootsFile(directory) ?? directory;
+  return findRootsFile(directory) ?? (selection && appWritingTo(directory)) ?? directory;
 }
 
-interface FoundDirectories extends Omit<SearchResult, "roots">, Pick<FoundRoots, "stacks"> {}
+interface FoundDirectories extends Omit<SearchResult, "roots">, Pick<FoundRoots, "stacks" | "unknownStacks"> {}
 
-/** Find the directories of the roots, after running an app and generating stacks. */
+/** Find the directories of the roots, after running apps and generating stacks. */
 async function searchDirectories(
   directory: RootsDirectory,
+  request: SearchRequest,
   evaluator: Evaluator,
   diags: DiagnosticList,
 ): Promise<FoundDirectories | undefined> {
   if (diags.hasErrors) return undefined;
-  const { directories, stacks, app } = await evaluator.generate(directory, diags);
+  const existing = directory.list(diags);
+  const apps: SearchedApp[] = [];
+  for (const app of diags.hasErrors ? [] : findApps(existing, directory, request))
+    apps.push({ ...app, result: app.isNeeded ? await evaluator.runApp(app.directory, diags) : undefined });
   if (diags.hasErrors) return undefined;
-  const { paths, doubts } = directory.search(directories, diags);
+  const listed = apps.some(({ isNeeded }) => isNeeded) ? directory.list(diags) : existing;
+  const { directories, stacks } = await evaluator.generate(directory, listed, diags);
   if (diags.hasErrors) return undefined;
-  const all = app ? rootsOfCdktfApp(app, paths, directory) : paths;
-  return { directories, stacks, doubts, paths: all, appStacks: app?.stacks };
+  const found = directory.search(directories, diags);
+  if (diags.hasErrors) return undefined;
+  const unknownStacks = apps.flatMap((app) => (app.isNeeded ? [] : anyStackIn(app.stacksDirectory, request.directory)));
+  return { directories, stacks, unknownStacks, ...withAppStacks(found, apps, directory) };
 }
 
 interface ListedRoots extends FoundDirectories, SearchResult, Omit<FoundUnits, "plain"> {
@@ -133,8 +143,8 @@ function connectRoots(
     .filter(({ name }) => only === undefined || pathRefersToRoot(only, naming.shown(name)))
     .map((root) => connections.connect(root, diags));
   const units = listed.units.map((unit) => ({ ...unit, ...connections.connect(unit, diags) }));
-  const { stacks, unread } = listed;
-  return diags.hasErrors ? undefined : { directory, naming, plainRoots, units, unread, blocks, stacks };
+  const { stacks, unknownStacks, unread } = listed;
+  return diags.hasErrors ? undefined : { directory, naming, plainRoots, units, unread, blocks, stacks, unknownStacks };
 }
 
 function reportNoRoots(naming: RootNaming, directories: ListedRoots["directories"], diags: DiagnosticSink): void {
