@@ -142,6 +142,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     instance: options.instance,
     findStage: options.findStage,
     lockDirectory: options.lockDirectory,
+    formerDirectory: options.formerDirectory,
     environmentPlaces: options.environmentPlaces,
     dataDirectory,
     lockFile: locks,

@@ -23,6 +23,8 @@ export interface ProjectOptions {
   readonly configDirectory?: string;
   /** Where the module lock file is, if not in `directory`. A Terragrunt unit has it beside its configuration. */
   readonly lockDirectory?: string | undefined;
+  /** For a removed root that runs in the copy of an earlier commit: its directory in the working tree. */
+  readonly formerDirectory?: string | undefined;
   readonly workspace?: string;
   /** The environment's name. Environments of one directory may run at the same time, so it names the files that they must not share. */
   readonly instance?: string | undefined;

@@ -91,6 +91,7 @@ interface ProjectEnvironment {
   readonly instance?: ProjectOptions["instance"];
   readonly findStage?: ProjectOptions["findStage"];
   readonly lockDirectory?: ProjectOptions["lockDirectory"];
+  readonly formerDirectory?: ProjectOptions["formerDirectory"];
   readonly environmentPlaces?: ProjectOptions["environmentPlaces"];
   readonly dataDirectory: DataDirectory;
   /** The environment variables of the run. */

@@ -3,7 +3,13 @@ import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { rootsFileName } from "@landform/repository";
 import { definesRoot } from "@landform/repository/reads";
-import { parseRootsFile, type RootRemoval, type RootsFile, splitNameAndCommit } from "@landform/repository/roots";
+import {
+  parseRootsFile,
+  pathOf,
+  type RootRemoval,
+  type RootsFile,
+  splitNameAndCommit,
+} from "@landform/repository/roots";
 import { withSlashes } from "@landform/system";
 import { loadRoot } from "../link/load-root.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
@@ -261,9 +267,13 @@ export class RootHistory {
         kind: "unknown",
         reason: `Commit ${commit.slice(0, 10)} cannot be read: ${error.summary}. ${error.detail}`,
       };
-    const roots = [...value.roots.values()];
+    const here = path.join(base, this.#past.naming.inFile("."));
+    const roots = Array.from(
+      value.roots.values(),
+      (root): Root => ({ ...root, options: { ...root.options, formerDirectory: path.join(here, pathOf(root)) } }),
+    );
     for (const root of roots) {
-      await linkCachedDataIntoCopy(root, path.join(base, this.#past.naming.inFile(".")));
+      await linkCachedDataIntoCopy(root, here);
       const file = (await loadRoot(root, new Set(), "graph")).location?.file;
       if (file !== undefined) await linkOutsideState(file, copy);
     }

@@ -230,6 +230,44 @@ describe("a module that builds in the folder that environments share", { timeout
     expect(existsSync(path.join(directory, usual, "out"))).toBe(false);
   });
 
+  /** The texts of the builds and of their copies. */
+  const builds = (directory) =>
+    readdirSync(path.join(directory, ".terraform/modules"), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => readFileSync(path.join(entry.parentPath, entry.name), "utf8").trim())
+      .filter((text) => /^(?:dev|prod|all)\d$/.test(text));
+
+  it.each([
+    { module: "a script", left: ["dev1"] },
+    { module: "one file", left: ["dev1"] },
+    { module: "a script with equal builds", left: ["all1"] },
+  ])("keeps only the other environment's builds of $module after a destroy", async ({ module, left }) => {
+    const { release, dev, prod, has, write, directory } = await deployed(module);
+    release(2, 2);
+    await (await prod()).apply();
+    await (await prod()).apply({ mode: "destroy", targets: ["module.db.terraform_data.upload"] });
+    expect(builds(directory)).toContain(left[0].replace("dev", "prod").replace("1", "2"));
+    await (await prod()).apply({ mode: "destroy" });
+    expect(builds(directory)).toEqual(left);
+    write({ "root/dev.deployed": "" });
+    release(1, 2);
+    await (await dev()).apply();
+    expect(has("dev")).toBe(left[0]);
+    await (await dev()).apply({ mode: "destroy" });
+    expect(builds(directory)).toEqual([]);
+  });
+
+  it("deletes the builds of an environment that a removed block destroys", async () => {
+    const { all, write, directory } = await deployed("a script");
+    const root = (names) => `root "." {\n for_each = ${names}\n workspace = each.key\n separate_files = true\n}\n`;
+    write({ "root/.gitignore": ".terraform\n*.tfstate*\n", "root/landform.roots.hcl": root('["dev", "prod"]') });
+    const commit = "git init -q && git add . && git -c user.name=t -c user.email=t@example.com commit -qm first";
+    execFileSync("sh", ["-c", commit], { cwd: directory });
+    write({ "root/landform.roots.hcl": `${root('["dev"]')}removed {\n from = ".@prod"\n destroy = true\n}` });
+    await (await all()).apply();
+    expect(new Set(builds(directory))).toEqual(new Set(["dev1"]));
+  });
+
   it("lets the builds of -all take turns", async () => {
     const { publish, all, has, write } = await deployed("a script");
     write({

@@ -90,10 +90,9 @@ export async function logBuilds(
     if (after.has(file) || !isInPackages(packages, file)) continue;
     const wasDropped = file in before || build.builders.every((block) => buildersOf(file).includes(block));
     if (!wasDropped) continue;
-    const { [environment]: _digest, ...digests } = build.digests;
-    const { [environment]: _details, ...details } = build.details ?? {};
-    if (Object.keys(digests).length === 0) log.delete(file);
-    else log.set(file, { ...build, digests, details });
+    const rest = withoutEnvironment(build, environment);
+    if (Object.keys(rest.digests).length === 0) log.delete(file);
+    else log.set(file, rest);
   }
   // The release that a killed run of another environment had is unknown.
   const baseOf = environment === packages.environment ? await basesIn(packages) : undefined;
@@ -103,7 +102,7 @@ export async function logBuilds(
     const earlier = log.get(file);
     const downloaded = await contentOf(packages.own, file);
     if (earlier?.digests[environment] === undefined && content.digest === downloaded?.digest) continue;
-    await keepCopy(packages.usual, content);
+    await keepCopy(packages.usual, content, environment);
     const ranEachTime = buildersOf(file).filter((block) => earlier?.builders.includes(block));
     const { digest, mode, mtimeMs } = content;
     log.set(file, {
@@ -119,8 +118,18 @@ export async function logBuilds(
 
 /** Delete the copies that exceed the limits. */
 export async function pruneBuilds(packages: SharedPackages): Promise<void> {
-  const builds = [...(await readBuildLog(packages)).values()];
-  await pruneCopies(packages.usual, new Set(builds.flatMap(({ digests }) => Object.values(digests))));
+  await pruneCopies(packages.usual, latestDigests(await readBuildLog(packages)));
+}
+
+/** The digests of all environments' latest builds. */
+export function latestDigests(log: BuildLog): ReadonlySet<string> {
+  return new Set(log.values().flatMap(({ digests }) => Object.values(digests)));
+}
+
+export function withoutEnvironment(build: LoggedBuild, environment: string): LoggedBuild {
+  const { [environment]: _digest, ...digests } = build.digests;
+  const { [environment]: _details, ...details } = build.details ?? {};
+  return { ...build, digests, details };
 }
 
 /**

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { sha256 } from "./built-file.js";
-import { copiesFolder, keepCopy, pruneCopies } from "./kept-builds.js";
+import { copiesFolder, deleteKept, keepCopy, keptOnlyFor, pruneCopies } from "./kept-builds.js";
 
 const dayMs = 24 * 60 * 60 * 1000;
 const daysUnused = { a: 1, b: 2, c: 8, d: 9 };
@@ -22,4 +22,17 @@ it.each([
   }
   await pruneCopies(usual, new Set([...latest].map(sha256)), { totalBytes, spareMs: 7 * dayMs });
   expect(readdirSync(copiesFolder(usual)).sort()).toEqual([...want].map(sha256).sort());
+});
+
+it("spares the copies that another environment has used, which its saved plans may need", async () => {
+  const usual = mkdtempSync(path.join(tmpdir(), "kept-builds-"));
+  onTestFinished(() => rmSync(usual, { recursive: true }));
+  const users = { own: ["prod"], both: ["prod", "dev"], other: ["dev"], latest: [undefined], unknown: [undefined] };
+  for (const [text, environments] of Object.entries(users))
+    for (const environment of environments)
+      await keepCopy(usual, { digest: sha256(text), bytes: Buffer.from(text), mode: 0o644, mtimeMs: 0 }, environment);
+  await deleteKept(usual, await keptOnlyFor(usual, "prod", new Set([sha256("latest")])));
+  const left = readdirSync(copiesFolder(usual));
+  expect(Object.keys(users).filter((text) => left.includes(sha256(text)))).toEqual(["both", "other", "latest"]);
+  expect(left.filter((name) => name.endsWith("prod"))).toEqual([]);
 });

@@ -179,7 +179,7 @@ async function keepPlanned(folder: SharedFolder, planned: BuiltFiles): Promise<r
   try {
     for (const file of Object.keys(planned)) {
       const content = await contentOf(folder.usual, file);
-      if (content !== undefined) await keepCopy(folder.usual, content);
+      if (content !== undefined) await keepCopy(folder.usual, content, folder.environment);
     }
     await pruneBuilds(folder);
     return [];
@@ -188,7 +188,7 @@ async function keepPlanned(folder: SharedFolder, planned: BuiltFiles): Promise<r
   }
 }
 
-function waitingForModules(folder: string): Diagnostic {
+export function waitingForModules(folder: string): Diagnostic {
   const detail = `Another environment is building in ${folder}, or is running with other releases of the modules there. This one starts after it. If no such run exists, delete the .claim-* files there.`;
   return { severity: "warning", summary: "Waiting for another environment", detail };
 }

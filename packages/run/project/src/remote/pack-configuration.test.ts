@@ -35,3 +35,11 @@ it.each([
 it.each(["terraform.tfstate", "accounts.journal", "events.jsonl", "database.backup"])("uploads %s", async (name) => {
   expect(await isUploaded(name, "", "")).toBe(true);
 });
+
+it.each([
+  ".terraform/modules/.landform-builds.v1/0123abcd",
+  ".terraform/modules/.landform-builds.json",
+  "app/data/modules/.landform-builds.v1/0123abcd",
+])("never uploads %s", async (name) => {
+  for (const ignored of ["", "!.terraform/", `!${name}`]) expect(await isUploaded(name, "", ignored)).toBe(false);
+});

@@ -6,6 +6,7 @@ import { createGzip } from "node:zlib";
 import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { decodeTextFile } from "@landform/system";
 import type { Pack } from "tar-stream";
+import { isKeptBuildsName } from "../plan/kept-builds.js";
 import { isCopyName } from "../state/copy-names.js";
 import { exclusionOf, type IgnoreRule, isIncludedAgain, parseIgnoreRules } from "./ignore-rules.js";
 
@@ -100,8 +101,8 @@ async function* entriesIn(
 ): AsyncGenerator<Entry> {
   const [directory] = directories;
   for (const base of (await readdir(directory)).sort()) {
-    // A local state can have any name, and no exception includes its copies.
-    if (isCopyName(base)) continue;
+    // A local state can have any name. No exception includes its copies, or the kept builds of environments.
+    if (isCopyName(base) || isKeptBuildsName(base)) continue;
     const name = prefix + base;
     const file = path.join(directory, base);
     const isExcluded = exclusionOf(name, tree.rules) !== "none";
