@@ -183,3 +183,20 @@ it("only a destroy removes the objects of a module that has only .tofu files", a
   expect(await run("destroy -auto-approve")).toContain("1 destroyed");
   await run("plan");
 });
+
+it("keeps an object protected that one root forgets and another imports", async () => {
+  const rule = 'lifecycle "terraform_data.db" { prevent_destroy = true }';
+  const db = 'resource "terraform_data" "db" {}\n';
+  const box = sandbox({ "old/main.tf": db, "old/landform.hcl": rule, "new/main.tf": "" });
+  await box.run(["apply", "-all", "-auto-approve"]);
+  const { id } = JSON.parse(box.read("old/terraform.tfstate")).resources[0].instances[0].attributes;
+  box.write({
+    "old/main.tf": "removed {\n from = terraform_data.db\n lifecycle { destroy = false }\n}",
+    "new/main.tf": `${db}import {\n to = terraform_data.db\n id = "${id}"\n}`,
+  });
+  const refused = await box.run(["apply", "-all", "-auto-approve"]);
+  expect([refused.code, refused.stderr]).toEqual([1, expect.stringContaining("Object moves out of a lifecycle rule")]);
+  expect(box.read("old/terraform.tfstate")).toContain(id);
+  box.write({ "new/landform.hcl": rule });
+  expect(await box.run(["apply", "-all", "-auto-approve"])).toMatchObject({ code: 0 });
+});
