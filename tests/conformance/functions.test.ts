@@ -27,7 +27,9 @@ import { headingsOf, readVectors, vectorsDirectory } from "./recordings.js";
 import { dumpUnmarked } from "./value-dump.js";
 
 /** By dialect and expression. */
-const failures: ExpectedFailures = {};
+const failures: ExpectedFailures = {
+  'tofu: urldecode("%FF")': "A string that is not UTF-8 is refused, because a state would store other bytes",
+};
 
 /** Expressions stand where they stood when the programs answered: line 2, column 12 of main.tf. */
 const start = { line: 2, column: 12, byte: 20 };

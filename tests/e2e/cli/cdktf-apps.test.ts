@@ -1,3 +1,4 @@
+// @module-tag long
 // Which CDKTF apps a command runs. The app here is a shell script that writes what the library would.
 import { existsSync } from "node:fs";
 import path from "node:path";

@@ -18,8 +18,8 @@ it("rescues no state after a command that has changed no object, and lets it be 
   for (const command of [
     "taint terraform_data.a",
     "untaint terraform_data.a",
-    "import terraform_data.b b",
     "refresh",
+    "import terraform_data.b b",
     "state mv terraform_data.a terraform_data.c",
     "state rm terraform_data.b",
   ]) {
@@ -43,9 +43,9 @@ it("says how to finish a move whose source state cannot be saved", async () => {
 });
 
 it.each([
-  { before: "", after: "*\n" },
-  { before: "copy-*\n", after: "copy-*\n" },
-])("leaves $after in a .gitignore of the copies that had $before", async ({ before, after }) => {
+  { what: "writes an empty", before: "", after: "*\n" },
+  { what: "keeps an edited", before: "copy-*\n", after: "copy-*\n" },
+])("$what .gitignore of the copies", async ({ before, after }) => {
   const file = "terraform.tfstate.copies/.gitignore";
   const box = sandbox({ "main.tf": resources, [file]: before });
   await box.run(["apply", "-auto-approve"]);

@@ -105,7 +105,7 @@ export type DiagnosticExtra =
   /** A module is empty because the dialect does not read its `.tofu` files. */
   | { readonly kind: "onlyTofuFiles" }
   /** A fallback would be a wrong value, as when a function lacks a result that the reference has. `try` and `can` pass it on. */
-  | { readonly kind: "refusedCall" }
+  | { readonly kind: "refusedCall"; readonly isDamagedString?: boolean }
   /** A round taints objects, which a later round replaces. Its plan may not list them. */
   | { readonly kind: "carriedReplacement" }
   /** A test run expected a failure that did not occur. */

@@ -120,6 +120,7 @@ export {
   trueValue,
   tupleValue,
 } from "./values/construct.js";
+export { damagedString, hasDamagedString, isDamagedString, stringFromBytes } from "./values/damaged-string.js";
 export {
   declareSensitive,
   distributeIngredients,

@@ -1,5 +1,6 @@
 import { attr, defineDataSource, defineEphemeral, type Reporter, types } from "@landform/provider-sdk";
 import { located, type ProcessEnvironment, programEnvironment, runProgram } from "@landform/system";
+import { textOf } from "./content.js";
 import { findCommand } from "./find-command.js";
 
 const schema = {
@@ -71,10 +72,12 @@ async function execute(
   const found = findCommand(command, directory, env);
   if ("problem" in found) return error("Command Lookup Failed", lookupFailed(what, command, found.problem), "command");
   const args = (config.arguments ?? []).filter((argument) => argument !== null);
+  const stdout: Buffer[] = [];
   const run = await runProgram(found.path, args, {
     env,
     directory: located(directory, config.working_directory ?? "") || directory,
     input: config.stdin ?? "",
+    onOutput: (chunk) => stdout.push(chunk),
     signal,
   });
   const shown = `Command: ${[found.path, ...args].join(" ")}\n`;
@@ -87,7 +90,7 @@ async function execute(
     const detail = `${words}\n\n${shown}Command Error: ${run.stderr}\nState: ${run.failure}`;
     return error("Command Execution Failed", detail, "command");
   }
-  return { exit_code: run.exitCode, stdout: orNull(run.stdout), stderr: orNull(run.stderr) };
+  return { exit_code: run.exitCode, stdout: orNull(textOf(Buffer.concat(stdout))), stderr: orNull(run.stderr) };
 }
 
 function orNull(text: string): string | null {

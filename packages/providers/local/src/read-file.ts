@@ -2,7 +2,7 @@ import { limits } from "@landform/diagnostics";
 import { attr, defineDataSource } from "@landform/provider-sdk";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
 import { readWithin } from "@landform/system";
-import { ContentHasher, contentHashes } from "./content.js";
+import { ContentHasher, contentHashes, textOf } from "./content.js";
 import { located } from "./paths.js";
 
 /** `local_file` and `local_sensitive_file` as data sources; relative paths start at `directory`. */
@@ -15,7 +15,7 @@ export function defineFileDataSource(type: string, isSensitive: boolean, directo
       content: attr.string({
         computed: true,
         sensitive: isSensitive,
-        description: "The content as text; what is no UTF-8 becomes replacement characters.",
+        description: "The content as text. Using it is an error unless the file is UTF-8.",
       }),
       content_base64: attr.string({ computed: true, sensitive: isSensitive, description: "The content in base64." }),
       ...contentHashes,
@@ -26,7 +26,7 @@ export function defineFileDataSource(type: string, isSensitive: boolean, directo
         const content = await readWithin(located(directory, config.filename), limits.stateBytes);
         return {
           ...config,
-          content: content.toString("utf8"),
+          content: textOf(content),
           content_base64: content.toString("base64"),
           ...new ContentHasher().add(content).finish(),
         };

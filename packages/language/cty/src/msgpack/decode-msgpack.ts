@@ -21,7 +21,6 @@ import {
   nullValue,
   numberValue,
   objectValue,
-  stringValue,
   tupleValue,
 } from "../values/construct.js";
 import type { Value } from "../values/value.js";
@@ -46,10 +45,8 @@ function decode(reader: MsgpackReader, type: Type, isWhole = false): Value | Msg
     return nullValue(type);
   }
   switch (type.kind) {
-    case "string": {
-      const text = reader.string();
-      return text === undefined ? msgpackError("string is required") : stringValue(text);
-    }
+    case "string":
+      return reader.stringValue() ?? msgpackError("string is required");
     case "number":
       return decodeNumber(reader, code);
     case "bool": {

@@ -1,4 +1,7 @@
 import { type CtyNumber, numberFromBigInt, numberFromFloat64, numberFromInt } from "../number/number.js";
+import { stringValue } from "../values/construct.js";
+import { stringFromBytes } from "../values/damaged-string.js";
+import type { KnownValue } from "../values/value.js";
 
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const strictDecoder = new TextDecoder("utf-8", { ignoreBOM: true, fatal: true });
@@ -87,6 +90,16 @@ export class MsgpackReader {
     if (short !== undefined) return short;
     const bytes = this.take(length);
     return bytes === undefined ? undefined : decodeText(bytes, strict);
+  }
+
+  /** A string, or binary read as one, as a value. That is damaged if it is not UTF-8. */
+  stringValue(): KnownValue | undefined {
+    const length = this.#byteLength();
+    if (length === undefined || !this.#has(length)) return undefined;
+    const short = length <= 24 ? this.#asciiString(length) : undefined;
+    if (short !== undefined) return stringValue(short);
+    const bytes = this.take(length);
+    return bytes && stringFromBytes(bytes);
   }
 
   #asciiString(length: number): string | undefined {

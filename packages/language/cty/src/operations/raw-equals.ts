@@ -3,7 +3,7 @@ import { numbersEqual } from "../number/number-text.js";
 import { typesEqual } from "../types/type.js";
 import { marksEqual } from "../values/marks.js";
 import { boolRaw, capsuleRaw, elementsRaw, entriesRaw, numberRaw, textRaw } from "../values/raw.js";
-import type { KnownValue, NumberBound, Refinement, Value } from "../values/value.js";
+import { containsDamage, type KnownValue, type NumberBound, type Refinement, type Value } from "../values/value.js";
 
 /** Are two values the same in everything: type, what is known, marks? Unknowns are, where their refinements agree. */
 export function rawEquals(a: Value, b: Value): boolean {
@@ -21,7 +21,7 @@ function contentEquals(a: Value, b: Value): boolean {
     case "unknown":
       return b.kind === "unknown" && refinementsEqual(a.refinement, b.refinement);
     case "known":
-      return b.kind === "known" && a.inner === b.inner && rawsEqual(a, b);
+      return b.kind === "known" && (a.inner | containsDamage) === (b.inner | containsDamage) && rawsEqual(a, b);
     default:
       return unreachable(a);
   }

@@ -13,8 +13,8 @@ export interface KnownValue {
   readonly raw: Raw;
   readonly marks: Marks;
   /**
-   * The flags `containsUnknown` and `containsMarks` for nested values, excluding the value itself, and above
-   * them the number of nested values (see `sizeOf`). 0 for primitives.
+   * The flags `containsUnknown` and `containsMarks` for nested values, excluding the value itself, `containsDamage`, and above
+   * them the number of nested values (see `sizeOf`). 0 for primitives other than damaged strings.
    */
   readonly inner: number;
   /** Only on a string or number that is derived from a secret; see `ingredients.ts`. It is no part of the value's identity. */
@@ -46,8 +46,10 @@ export interface CapsuleRaw {
 
 export const containsUnknown = 1;
 export const containsMarks = 2;
-export const innerFlags = containsUnknown | containsMarks;
-export const sizeShift = 2;
+/** The value is a damaged string, or has one; see `damaged-string.ts`. It is no part of the value's identity. */
+export const containsDamage = 4;
+export const innerFlags = containsUnknown | containsMarks | containsDamage;
+export const sizeShift = 3;
 
 /** `"sensitive"`, `"concealed"`, `"ephemeral"`, or what a host program adds. */
 export type Mark = string;

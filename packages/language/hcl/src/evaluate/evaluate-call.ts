@@ -5,6 +5,7 @@ import {
   convert,
   dynamicUnknown,
   type FunctionError,
+  hasDamagedString,
   isConversionError,
   isFunctionError,
   type Parameter,
@@ -25,6 +26,7 @@ import { expressionError } from "./expression-error.js";
 import { functionSignature } from "./function-signature.js";
 import { hideQuotedSecrets } from "./hide-quoted-secrets.js";
 import { reportMissingFunction } from "./missing-function.js";
+import { damagedStringError } from "./refuse-damaged.js";
 import type { Scope } from "./scope.js";
 import { dialectOf, functionNamed } from "./scope-lookup.js";
 import { traceCall } from "./trace-ingredients.js";
@@ -38,6 +40,9 @@ interface Call {
   readonly note?: string;
   readonly isRefused?: boolean;
 }
+
+/** Other functions, such as `merge` and `lookup`, pass the parts of a collection on or leave them out. */
+const makesTextOfParts = /^(?:core::)?(?:jsonencode|yamlencode|join|format|formatlist)$|^provider::/;
 
 const suspiciousInput = { kind: "suspiciousInput" } as const;
 
@@ -57,6 +62,10 @@ export function evaluateCall(
   if (written === undefined || !hasRightCount(call, written)) return dynamicUnknown;
   const args = written.map((argument, index) => argumentValue(call, argument, parameterAt(callee, index)));
   if (diags.errorCount > errorsBefore) return dynamicUnknown;
+  if (args.some(hasDamagedString) && makesTextOfParts.test(expression.name)) {
+    diags.add(damagedStringError(expression.range));
+    return dynamicUnknown;
+  }
   const result = callFunction(callee, args);
   const advised = callee.advise?.(args);
   const advice = advised === undefined ? undefined : hideQuotedSecrets(advised, args);

@@ -6,6 +6,7 @@ import {
   number,
   type Parameter,
   string,
+  stringFromBytes,
   stringValue,
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
@@ -113,7 +114,7 @@ export function rsadecryptFunction(crypto: CryptoAccess): CtyFunction {
         return argumentError(0, `the ciphertext ${quoted(encoded)} is not Base64`);
       }
       const text = crypto.rsaDecrypt(ciphertext, asString(argument(args, 1)));
-      if (!("kind" in text)) return stringValue(new TextDecoder("utf-8", { ignoreBOM: true }).decode(text));
+      if (!("kind" in text)) return stringFromBytes(text);
       return text.isKeyAtFault ? argumentError(1, text.message) : functionError(`failed to decrypt: ${text.message}`);
     },
   });

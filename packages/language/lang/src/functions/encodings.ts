@@ -15,6 +15,7 @@ import {
   type Parameter,
   rangeOf,
   string,
+  stringFromBytes,
   stringValue,
   type Type,
   unknownValue,
@@ -104,7 +105,7 @@ export const base64gunzip = defineFunction({
     if (!startsAsGzip(file)) return functionError("the data is not gzip");
     const content = gunzip(file);
     if (content === undefined) return functionError("the gzip data is damaged or incomplete");
-    return withMarks(stringValue(new TextDecoder("utf-8", { ignoreBOM: true }).decode(content)), marks);
+    return withMarks(stringFromBytes(content), marks);
   },
 });
 
@@ -159,7 +160,7 @@ export const urldecode = defineFunction({
   returns: string,
   call(args) {
     const decoded = decodeQuery(asString(argument(args, 0)));
-    if (typeof decoded === "string") return stringValue(decoded);
+    if (!("kind" in decoded)) return stringFromBytes(decoded);
     return functionError(`failed to decode URL '': ${decoded.message}`);
   },
 });

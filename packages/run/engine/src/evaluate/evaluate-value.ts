@@ -4,6 +4,7 @@ import { type Body, conversionMessage, type Expression, evaluate } from "@landfo
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
+import { checkArgumentsForDamage } from "./damaged-strings.js";
 import { reportDeprecated, reportDeprecatedArguments, type ValueUse } from "./deprecation.js";
 import type { ModuleScope } from "./module-scope.js";
 
@@ -48,7 +49,9 @@ export function evaluateBody(
   return orUndefined(diags, (found) => {
     const inner = scope.checks === undefined ? scope : scope.checks.body(body, schema, found);
     if (inner === undefined) return dynamicUnknown;
-    return reportDeprecatedArguments(decodeBody(body, schema, inner, found), body, address, found);
+    const value = decodeBody(body, schema, inner, found);
+    checkArgumentsForDamage(value, body, found);
+    return reportDeprecatedArguments(value, body, address, found);
   });
 }
 

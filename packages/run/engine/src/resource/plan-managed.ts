@@ -5,7 +5,9 @@ import { hasFeature } from "@landform/dialect";
 import type { StepProblem } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { ResourceInstanceChange } from "@landform/plan";
+import { isReplace } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
+import { checkProvisionersForDamage } from "../evaluate/damaged-strings.js";
 import { settled } from "../evaluate/settled.js";
 import type { Move } from "../refactoring/move-objects.js";
 import type { ResolvedImport } from "../refactoring/resolved-import.js";
@@ -192,6 +194,8 @@ async function planPresent(
     change: history.stored === undefined ? withImport(change, history.importing) : change,
   });
   if (isPrevented) return { effects };
+  if (planned.change.action === "create" || isReplace(planned.change.action))
+    checkProvisionersForDamage(instance.config.provisioners, instance.scope, diags);
   const value = planned.change.after;
   const holds = await conditionsHold(instance, "postcondition", value, options.conditionSeverity, effects, diags);
   return holds ? { value, effects } : { effects };

@@ -13,8 +13,8 @@ export function encodeQuery(text: string): string {
   );
 }
 
-/** The inverse. Bytes that are no UTF-8 become U+FFFD. */
-export function decodeQuery(text: string): string | UrlError {
+/** The inverse, as bytes. */
+export function decodeQuery(text: string): Uint8Array | UrlError {
   const bytes: number[] = [];
   const encoded = new TextEncoder().encode(text);
   for (let index = 0; index < encoded.length; index++) {
@@ -29,7 +29,7 @@ export function decodeQuery(text: string): string | UrlError {
     bytes.push(Number.parseInt(digits, 16));
     index += 2;
   }
-  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(Uint8Array.from(bytes));
+  return Uint8Array.from(bytes);
 }
 
 /** Text in quotes that may end within a character. */
