@@ -21,6 +21,7 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
   const page = async ({ name }, path: string) =>
     (await server.send("GET", `/app/default/${name}/${path}`, { headers: { Cookie: cookie } })).text;
   const countIn = ({ id }) => Number(server.sql(`SELECT count(*) FROM known_secrets WHERE workspace_id = '${id}'`));
+  const loseRecord = ({ id }) => server.sql(`DELETE FROM journal_entries WHERE workspace_id = '${id}'`);
   const forget = ({ id }, text: string, token = server.token) =>
     server.send("POST", `/api/v2/workspaces/${id}/actions/forget-secret`, { body: resource({ text }), token });
 
@@ -126,22 +127,29 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     expect((await page(workspace, "outputs")).match(/Older-1x|zone-17b/g)).toEqual(["zone-17b"]);
   });
 
-  it("remembers another workspace's sensitive outputs, and does not mask what a collection still has", async () => {
+  const readerOf = ({ name }) => `data "terraform_remote_state" "${name}" {
+      backend = "remote"
+      config  = { hostname = "${new URL(server.url).host}", organization = "default", workspaces = { name = "${name}" } }
+    }\n`;
+
+  it("hides another workspace's rotated outputs by the record, and remembers their texts only without one", async () => {
     const [source, reader] = [await server.workspace({ "global-remote-state": true }), await server.workspace()];
     const publish = (key: string, password: string) =>
       storeOutputs(source, { key, login: { password, region: "eu-west-1" } }, { sensitive: true });
+    const main = `${readerOf(source)}
+      resource "terraform_data" "app" { input = data.terraform_remote_state.${source.name}.outputs }`;
     await publish("Key-old-1x", "Password-old-2x");
-    await server.apply(
-      reader,
-      `data "terraform_remote_state" "source" {
-        backend = "remote"
-        config  = { hostname = "${new URL(server.url).host}", organization = "default", workspaces = { name = "${source.name}" } }
-      }
-      resource "terraform_data" "app" { input = data.terraform_remote_state.source.outputs }`,
-    );
+    await server.apply(reader, main);
     await publish("Key-new-3x", "Password-new-4x");
     expect(await page(reader, "resources")).not.toMatch(/-old-/);
-    expect(await shownInPlan(reader, ["Key-old-1x", "Password-old-2x", "eu-west-1"])).toEqual(["eu-west-1"]);
+    const id = await server.apply(reader, main);
+    expect(await page(reader, `runs/${id}/plan`)).not.toMatch(/-old-|-new-/);
+    expect(countIn(reader)).toBe(0);
+
+    loseRecord(reader);
+    await storeState(server, reader, { ...(await server.state(reader)), serial: ++serial });
+    await publish("Key-next-5x", "Password-next-6x");
+    expect(await shownInPlan(reader, ["Key-new-3x", "Password-new-4x", "eu-west-1"])).toEqual(["eu-west-1"]);
 
     // As after an upgrade, when the output was rotated before it.
     leaveToUpgrade(reader);
@@ -149,17 +157,56 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     expect(await shownInPlan(reader, ["Key-old-1x", "zone-17b"])).toEqual(["zone-17b"]);
   });
 
+  it("hides what an uploaded run computes from a variable, also in a reader, and no other workspace's output of that name", async () => {
+    const shared = { "global-remote-state": true };
+    const [secret, plain] = [await server.workspace(shared), await server.workspace(shared)];
+    await addSecret(`/workspaces/${secret.id}/vars`, "password", "Computed-1x");
+    const id = await server.apply(secret, 'variable "password" {}\noutput "url" { value = upper(var.password) }');
+    await storeOutputs(plain, { url: "zone-17b" });
+    const reader = await server.workspace();
+    const urls = [secret, plain].map(({ name }) => `data.terraform_remote_state.${name}.outputs.url`);
+    const main = `${readerOf(secret)}${readerOf(plain)}resource "terraform_data" "app" { input = [${urls}] }`;
+    const planId = await server.startRun(reader, main, { "plan-only": true });
+    await server.settled(planId);
+    const views = [page(secret, `runs/${id}/plan`), page(secret, "outputs"), page(reader, `runs/${planId}/plan`)];
+    const texts = (await Promise.all(views)).join();
+    expect(new Set(texts.match(/COMPUTED-1X|zone-17b/g))).toEqual(new Set(["zone-17b"]));
+  });
+
+  it("keeps hiding a rotated secret that is typed into a file, and clears a mistaken mark with the next apply", async () => {
+    const workspace = await server.workspace();
+    const variables = `/workspaces/${workspace.id}/vars`;
+    const rotated = await addSecret(variables, "TOKEN", "Typed-1x", { category: "env" });
+    const mistaken = await addSecret(variables, "zone", "zone-17b");
+    const main = `variable "zone" {}
+      resource "terraform_data" "app" { input = { token = "Typed-1x", zone = var.zone } }
+      resource "terraform_data" "stamp" { input = timestamp() }`;
+    const shown = async () => [...new Set((await page(workspace, "resources")).match(/Typed-1x|zone-17b/g))];
+    await server.apply(workspace, main);
+    expect(await shown()).toEqual([]);
+    await edit(rotated, { value: "Next-2x" });
+    await server.api("DELETE", mistaken);
+    await create(variables, { key: "zone", value: "zone-17b" });
+    await server.apply(workspace, main);
+    expect(await shown()).toEqual(["zone-17b"]);
+  });
+
   describe("a text that was marked by mistake", () => {
     let workspace: { id: string; name: string };
     let variable: string;
     const shown = async () => [...new Set((await page(workspace, "outputs")).match(/zone-17b|Secret-1x/g))];
+    const apply = () =>
+      server.apply(
+        workspace,
+        'output "zone" { value = "zone-17b" }\noutput "key" { value = "Secret-1x" }\noutput "now" { value = timestamp() }',
+      );
 
     beforeAll(async () => {
       workspace = await server.workspace();
       variable = await addSecret(`/workspaces/${workspace.id}/vars`, "zones", '["zone-17b", "Secret-1x"]', {
         hcl: true,
       });
-      await server.apply(workspace, 'output "zone" { value = "zone-17b" }\noutput "key" { value = "Secret-1x" }');
+      await apply();
     });
 
     it.each([
@@ -184,8 +231,8 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     it("is forgotten alone, and the audit log does not have it", async () => {
       expect((await forget(workspace, "")).status).toBe(422);
       expect((await forget(workspace, "zone-17b")).status).toBe(204);
+      await apply();
       expect(await shown()).toEqual(["zone-17b"]);
-      expect(await shownInPlan(workspace, ["zone-17b", "Secret-1x"])).toEqual(["zone-17b"]);
       const entries = server.sql("SELECT audit_events FROM audit_events WHERE request LIKE '%forget-secret'");
       expect(entries).toContain(workspace.name);
       expect(entries).not.toContain("zone-17b");
@@ -200,6 +247,7 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
         await admin.submit("Sign in", { Token: server.token });
         await admin.press("Forget a secret");
         await admin.submit("Forget a secret", { "The exact text": "Secret-1x" });
+        await apply();
         expect(await shown()).toContain("Secret-1x");
       });
     });
@@ -212,6 +260,7 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     await storeState(server, upgraded, { ...(await server.state(upgraded)), serial: ++serial });
     await server.api("DELETE", located);
     leaveToUpgrade(upgraded);
+    loseRecord(upgraded);
     expect(await page(upgraded, "outputs")).toContain("Located-1x");
 
     const path = await addSecret(`/workspaces/${expiring.id}/vars`, "a", "Expired-1x");

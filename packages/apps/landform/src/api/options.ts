@@ -71,7 +71,7 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
    * empty, so are the sensitive outputs of other states, and an apply records their places. States and JSON do not change.
    */
   readonly secretVariables?: readonly string[] | undefined;
-  /** With `secretVariables`: the names of further outputs of other states to hide. */
+  /** With `secretVariables`: the names of further outputs of other states to hide. `WORKSPACE/NAME` counts only for that workspace. */
   readonly secretOutputs?: readonly string[] | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;

@@ -47,21 +47,23 @@ export async function deleteJournalEntry(store: Store, workspaceId: string, name
     .execute();
 }
 
-/** The entry of this name in each of the workspaces that has one. */
+/** The entry of this name in each of the workspaces that has one, by their IDs. */
 export async function readJournalEntries(
   store: Store,
   workspaceIds: readonly string[],
   name: string,
-): Promise<readonly Buffer[]> {
+): Promise<ReadonlyMap<string, Buffer>> {
   const rows = await store.query
     .selectFrom("journalEntries")
     .select(["workspaceId", "content"])
     .where("workspaceId", "=", anyOf(workspaceIds))
     .where("name", "=", name)
     .execute();
-  return Promise.all(
-    rows.map(({ workspaceId, content }) => store.keys.open(`journal ${workspaceId} ${name}`, content)),
+  const opened = rows.map(
+    async ({ workspaceId, content }) =>
+      [workspaceId, await store.keys.open(`journal ${workspaceId} ${name}`, content)] as const,
   );
+  return new Map(await Promise.all(opened));
 }
 
 /** The other entries are no part of a journal. */

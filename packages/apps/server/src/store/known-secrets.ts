@@ -2,8 +2,8 @@ import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 import { newId } from "../ids.js";
 
-// A text that was sensitive stays secret in its workspace, whatever becomes of its variable or output. It is kept as long
-// as a stored state holds it, or the last run that had it is stored.
+// The old secrets of a workspace, for the places that no record of marks covers. A text is kept as long as a stored state
+// holds it, or the last run that had it is stored.
 
 export interface Secret {
   readonly text: string;

@@ -14,6 +14,7 @@ import type { OtherStates, Project, ProjectPlan, StateReads } from "@landform/pr
 import { MarksKeeper } from "@landform/project/marks";
 import { stateReaders } from "@landform/repository/states";
 import type { RootLink } from "../roots-plan.js";
+import { givenOutputsIn } from "./given-outputs.js";
 import { linkedSources } from "./linked-sources.js";
 import { blockOf, describeSecretOrigin, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
 import { recordedLinks } from "./saved-links.js";
@@ -47,7 +48,7 @@ type OfOtherStates = { readonly otherStates: OtherStates };
 /** Secrets that the caller declares, although no configuration or state marks them as sensitive. */
 export interface GivenSecrets {
   readonly variables: readonly string[];
-  /** The names of outputs to treat as secret in every remote state. */
+  /** The outputs of remote states to treat as secret, each as `NAME` or `WORKSPACE/NAME`. */
   readonly outputs: readonly string[];
 }
 
@@ -81,9 +82,10 @@ function createSecretMaskingHooks(links: RootLink[], reads: StateReads, given?: 
       const reader = stateReaders.get(instance.resource.type);
       if (reader === undefined) return result;
       const address = formatAbsResourceInstance(instance);
+      const givenOutputs = givenOutputsIn(given?.outputs ?? [], reader, result);
       const isSecret = (name: string): boolean =>
         reads.get(address)?.get(name)?.sensitive === true ||
-        given?.outputs.includes(name) === true ||
+        givenOutputs.has(name) ||
         (isUnread(address) && marks.mayBeSecret(instance, name));
       const complete = (outputs: Map<string, Value>): void => {
         const link = recordRemoteStateLink(links, address, [...outputs.keys()].filter(isSecret));

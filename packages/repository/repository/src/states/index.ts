@@ -11,5 +11,5 @@ export {
   openUninitialized,
   type RootSketch,
 } from "./sketch-root.js";
-export { stateReaders } from "./state-readers.js";
+export { type StateReader, stateReaders } from "./state-readers.js";
 export { usedOutputs, usesWholeOutputs } from "./used-outputs.js";

@@ -16,7 +16,15 @@ import { ignoreDamage } from "./ignore-damage.js";
 
 /** The texts of the workspace's sensitive variables, and of the sensitive outputs that it reads. */
 export async function currentSecrets(store: Store, workspace: Workspace): Promise<readonly Secret[]> {
-  const secrets = [secretsOfVariables(await effectiveVariables(store, workspace))];
+  return [
+    ...secretsOfVariables(await effectiveVariables(store, workspace)),
+    ...(await upstreamSecrets(store, workspace)),
+  ];
+}
+
+/** The texts of the sensitive outputs that the workspace reads. */
+export async function upstreamSecrets(store: Store, workspace: Workspace): Promise<readonly Secret[]> {
+  const secrets: (readonly Secret[])[] = [];
   for (const { stateVersionId } of await readableSources(store, workspace))
     secrets.push((await readState(store, stateVersionId).then(secretsOfOutputs).catch(ignoreDamage)) ?? []);
   return secrets.flat();

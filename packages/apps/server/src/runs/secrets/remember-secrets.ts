@@ -1,11 +1,16 @@
+import { partsOf } from "@landform/plan";
 import type { Database, Store } from "../../database/database.js";
+import { secretsIn } from "../../environment/variable-secrets.js";
 import { keyOf, listSecrets, type Secret, saveSecrets } from "../../store/known-secrets.js";
 import { findRun } from "../../store/runs.js";
+import { findStateVersion } from "../../store/state-versions.js";
+import { hasRecord } from "../../store/stored-marks.js";
 import { workspacesUsingSet } from "../../store/variable-sets.js";
 import { listSetVariables, type Variable } from "../../store/variables.js";
 import { findWorkspace, type Workspace } from "../../store/workspaces.js";
+import { effectiveVariables } from "../effective-variables.js";
 import { readFrozenVariables } from "../frozen-variables.js";
-import { currentSecrets, secretsOfVariables } from "./current-secrets.js";
+import { secretsOfVariables, upstreamSecrets } from "./current-secrets.js";
 import { ignoreDamage } from "./ignore-damage.js";
 import { searchStates } from "./search-states.js";
 
@@ -16,19 +21,23 @@ interface Occasion {
   readonly runId?: string;
 }
 
-/** Remember what is sensitive at a run or a write of the state, and resolve to that. */
-export async function rememberSecrets(
-  database: Database,
-  { workspaceId, runId }: Occasion,
-): Promise<readonly Secret[]> {
+/**
+ * Remember what is sensitive at a run or a write of the state. A variable's text can reach a state without a mark, through the
+ * environment or typed into a file. Another workspace's output always has one, so a record takes the place of its text.
+ */
+export async function rememberSecrets(database: Database, { workspaceId, runId }: Occasion): Promise<void> {
   const workspace = await findWorkspace(database, workspaceId);
-  if (workspace === undefined) return [];
+  if (workspace === undefined) return;
   const run = await findRun(database, runId ?? null);
   const frozen = (run && (await readFrozenVariables(database, run.id))) ?? [];
-  const secrets = [...secretsOfVariables(frozen), ...(await currentSecrets(database, workspace))];
+  const version = await findStateVersion(database, workspace.stateVersionId);
+  const lacksRecord = version !== undefined && !(await hasRecord(database, version));
+  const secrets = [
+    ...secretsOfVariables([...frozen, ...(await effectiveVariables(database, workspace))]),
+    ...(lacksRecord ? await upstreamSecrets(database, workspace) : []),
+  ];
   // The next drift check deletes this one, and the text would lose the run that had it before.
   await saveSecrets(database, workspaceId, secrets, run && run.kind !== "drift" ? { runId: run.id } : {});
-  return secrets;
 }
 
 /** A variable can be marked as sensitive and then rotated, with no run in between. */
@@ -54,23 +63,31 @@ export async function rememberSet(database: Database, setId: string, only?: read
     if (only?.includes(id) ?? true) await saveSecrets(database, id, inputs).catch(ignoreDamage);
 }
 
-/** The remembered texts that a job must mask: only those that a state holds, or a detached set's credentials would keep reaching workers. */
+/**
+ * The texts that a job must mask besides its variables. Of the old ones it gets only those that a state holds, or a detached
+ * set's credentials would keep reaching workers.
+ */
 export async function secretsForJob(database: Database, job: Required<Occasion>): Promise<readonly string[]> {
   const { workspaceId } = job;
-  const current = await rememberSecrets(database, job);
+  await rememberSecrets(database, job);
   const held = await searchStates(database, workspaceId, await listSecrets(database, workspaceId), "recent");
-  return textsToMask(held, current);
+  const workspace = await findWorkspace(database, workspaceId);
+  return workspace === undefined ? [] : textsToMask(database, workspace, held);
 }
 
-/** The remembered texts that pages must hide. */
+/** The texts that pages must hide where no record says what is secret. */
 export async function secretsForPages(store: Store, workspace: Workspace): Promise<readonly string[]> {
-  const known = await listSecrets(store, workspace.id);
-  const hasElements = known.some(({ origin }) => origin === "element");
-  return textsToMask(known, hasElements ? await currentSecrets(store, workspace) : []);
+  return textsToMask(store, workspace, await listSecrets(store, workspace.id));
 }
 
-/** An element that its output still has is hidden by its mark. Masking its text would hide every use of a region. */
-function textsToMask(known: readonly Secret[], current: readonly Secret[]): readonly string[] {
-  const elements = new Set(current.filter(({ origin }) => origin === "element").map(keyOf));
-  return [...new Set(known.filter((secret) => !elements.has(keyOf(secret))).map(({ text }) => text))];
+/** The texts of `known`, and of the outputs that the workspace reads today. */
+async function textsToMask(store: Store, workspace: Workspace, known: readonly Secret[]): Promise<readonly string[]> {
+  const upstream = await upstreamSecrets(store, workspace);
+  // An element that its output still has is hidden by its mark. Masking its text would hide every use of a region.
+  const elements = new Set(upstream.filter(({ origin }) => origin === "element").map(keyOf));
+  // The Variables page shows these, so their mark was a mistake.
+  const plainVariables = (await effectiveVariables(store, workspace)).filter(({ isSensitive }) => !isSensitive);
+  const plainTexts = new Set(plainVariables.flatMap(secretsIn).flatMap(partsOf));
+  const masked = [...known.filter(({ text }) => !plainTexts.has(text)), ...upstream];
+  return [...new Set(masked.filter((secret) => !elements.has(keyOf(secret))).map(({ text }) => text))];
 }
