@@ -40,5 +40,5 @@ it("shows the other old values again after an apply that knows of the variable",
   await run(configuration("large", "strrev(var.password)"), ["password"], "apply");
   const { hidden, notes } = await run(configuration("small", '"nobody"'), ["password"]);
   expect(hidden).toEqual({ login: true });
-  expect(notes).toEqual([expect.stringContaining("the stored value of a secret")]);
+  expect(notes).toEqual([expect.stringContaining("the secret in var.password")]);
 });

@@ -92,3 +92,15 @@ it.each([
 ])("keeps the known type %s only where it cannot be a word: %s", (type, text, want) => {
   expect(createSecretMasker(["postgres"], [type]).maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
 });
+
+it.each([
+  ['The variable "postgres_version" is not set. Set TF_VAR_postgres_version.'],
+  ['variable "postgres" {}'],
+  ["var.postgres_typo and local.postgres_url"],
+  ["Did you mean postgres_url?"],
+  ["The user postgres_admin is locked.", "The user *_admin is locked."],
+  ['Unexpected output "postgres" from local.postgres', 'Unexpected output "*" from local.*'],
+])("masks no name of the code in %s", (text, want = text) => {
+  const { maskMessage } = createSecretMasker(["postgres"], ["local.postgres_url"]);
+  expect(maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
+});

@@ -57,6 +57,10 @@ const namedLines = new RegExp(
   "dgm",
 );
 
+/** The ways in which our messages introduce a name of the code. */
+const introducedNames =
+  /(?<intro>\b(?:variable|local value|output|module|module call)(?: named| called)? "|(?<![\w.-])(?:var|local|module)\.|\bTF_VAR_)(?<name>[\w-]+)/g;
+
 /** Drop the spans that lie wholly within a name. */
 function outsideNames(text: string, spans: readonly Span[], addresses: ReadonlySet<string>): readonly Span[] {
   const isName = new Uint8Array(text.length);
@@ -68,7 +72,31 @@ function outsideNames(text: string, spans: readonly Span[], addresses: ReadonlyS
     isName.fill(1, index, index + knownLength(found, addresses));
   for (const { 0: type, index } of text.matchAll(/[\w-]+/g))
     if (type.includes("_") && addresses.has(type)) isName.fill(1, index, index + type.length);
+  for (const [start, end] of namesOfCode(text, spans, addresses)) isName.fill(1, start, end);
   return spans.filter(({ start, end }) => isName.subarray(start, end).includes(0));
+}
+
+/**
+ * The ranges of the names that a message gives without an address. A mask in one would tell the secret to whoever reads the
+ * code. A word that is a secret as a whole could also be a value, so it counts only as the name of a variable, or if it is declared.
+ */
+function namesOfCode(
+  text: string,
+  spans: readonly Span[],
+  addresses: ReadonlySet<string>,
+): readonly (readonly [number, number])[] {
+  const declared = new Set(Array.from(addresses, (each) => each.slice(each.lastIndexOf(".") + 1)));
+  const isSecret = (from: number, to: number): boolean => spans.some(({ start, end }) => start <= from && end >= to);
+  const introduced = Array.from(text.matchAll(introducedNames), ({ groups, index }) => {
+    const { intro = "", name = "" } = groups ?? {};
+    const [start, end] = [index + intro.length, index + intro.length + name.length];
+    return { start, end, isName: /^(?:variable|TF_VAR_)/.test(intro) || declared.has(name) || !isSecret(start, end) };
+  });
+  const bare = Array.from(text.matchAll(/[\w-]+/g), ({ 0: word, index: start }) => {
+    const end = start + word.length;
+    return { start, end, isName: declared.has(word) && !isSecret(start, end) };
+  });
+  return [...introduced, ...bare].filter(({ isName }) => isName).map(({ start, end }) => [start, end]);
 }
 
 /** The length of the longest of `addresses` that `reference` starts with, or 0. */
