@@ -22,10 +22,10 @@ const client = (name, more = "") => `resource "terraform_data" "${name}" {
 const outputs = `output "key" { value = strrev(terraform_data.db.output.password) }
 output "region" { value = "region-1" }\n`;
 
-async function applied(source) {
+async function applied(source, always = {}) {
   const box = sandbox({ "main.tf": source });
   const run = async (line, { code = 0, env = {} } = {}) => {
-    const result = await box.run(line.split(" "), { env });
+    const result = await box.run(line.split(" "), { env: { ...always, ...env } });
     const text = stripVTControlCharacters(result.stdout + result.stderr).replace(/\s+/g, " ");
     expect({ code: result.code, text }).toMatchObject({ code });
     return text;
@@ -69,6 +69,19 @@ it("carries the record through edits and a restore, and not through a push", asy
   await shows("plan", ["terraform_data.b will be destroyed", "size-1", "region-1"]);
   await run("state push -force earlier.tfstate");
   await shows("plan", ["a removed output, which may hold a secret"]);
+});
+
+it("shows the plain values of a release that stores no marks of schemas, and advises what that release accepts", async () => {
+  const { run, shows } = await applied(holder + client("app") + outputs, { LANDFORM_DIALECT: "terraform-1.5" });
+  await shows("state history terraform_data.app", ["size-1"]);
+  expect(await run("output", { code: 1 })).not.toContain("nonsensitive");
+});
+
+it("takes the record along to another backend", async () => {
+  const { run, shows, edit } = await applied(holder + client("app") + outputs);
+  edit('terraform {\n backend "local" { path = "moved.tfstate" }\n}');
+  await run("init -force-copy");
+  await shows("plan", ["size-1", "region-1"]);
 });
 
 it("keeps the places that a targeted apply or a refresh has not evaluated", async () => {
@@ -119,7 +132,12 @@ it("without a record, fails only for an output that takes the secret part of an 
     b: "terraform_data.list.output[0]",
     c: 'terraform_data.each["a"].output',
   };
-  const secret = Object.values(plain).map((each) => each.replace(/"host"/, '"password"').replace("[0]", "[1]").replace('"a"', '"b"'));
+  const secret = Object.values(plain).map((each) =>
+    each
+      .replace(/"host"/, '"password"')
+      .replace("[0]", "[1]")
+      .replace('"a"', '"b"'),
+  );
   const blocks = [...Object.entries(plain), ...secret.map((each, index) => [`s${index}`, `strrev(${each})`])];
   const { shows, dropRecord } = await applied(`${holder}
     resource "terraform_data" "list" { input = ["host-2", var.password] }
@@ -134,7 +152,9 @@ it("without a record, fails only for an output that takes the secret part of an 
 
 it("without a record, hides the password in an edited output in read-only mode", async () => {
   const output = (name, value) => `output "${name}" { value = ${value} }\n`;
-  const { shows, edit, dropRecord } = await applied(holder + output("url", '"db://${terraform_data.db.output.password}"'));
+  const { shows, edit, dropRecord } = await applied(
+    holder + output("url", '"db://${terraform_data.db.output.password}"'),
+  );
   dropRecord();
   edit(holder + output("url", '"db://none"'));
   await shows("output", ["url = <sensitive>"], { env: { LANDFORM_READ_ONLY: "1" } });

@@ -164,6 +164,15 @@ it("hides no old value when a root that is opened with secretVariables takes its
   expect(await (await (await root("b")).plan()).markdown()).toContain('"small" -> "large"');
 }, 120_000);
 
+it("keeps the places of an input after an apply that gets it unmarked", async () => {
+  const { directory, write } = rootsDirectory({ "main.tf": takes + using("local.s", "small", "") });
+  const options = { directory, env: quietEnv, variables: { s: "swordfish" } };
+  await (await open({ ...options, secretVariables: ["s"] })).apply();
+  await (await open(options)).apply();
+  write({ "main.tf": takes });
+  expect((await (await open(options)).plan()).text()).toMatch(/^(?!.*hsifdrows).*"small"/is);
+});
+
 describe("what only the state has left of another root's secret", { tags: ["long"], timeout: 120_000 }, () => {
   it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {
     const { text, shown } = await edited(linked(derived + secretKey), linked(keyed('toset(["new-1"])')));

@@ -28,18 +28,59 @@ function describeVersions(record, last) {
 }
 
 it.each([
-  { title: "applies", writes: [[0, 1, "a"], [1, 2, "b"], [2, 3]], want: "a b  ?" },
-  { title: "an apply that stores snapshots on its way", writes: [[0, 1, "a"], [1, 4, "b"]], want: "a ab ab b" },
-  { title: "another tool between two applies", writes: [[0, 1, "a"], [3, 4, "b"]], want: "a ab? ab? b" },
+  {
+    title: "applies",
+    writes: [
+      [0, 1, "a"],
+      [1, 2, "b"],
+      [2, 3],
+    ],
+    want: "a b  ?",
+  },
+  {
+    title: "an apply that stores snapshots on its way",
+    writes: [
+      [0, 1, "a"],
+      [1, 4, "b"],
+    ],
+    want: "a ab ab b",
+  },
+  {
+    title: "another tool between two applies",
+    writes: [
+      [0, 1, "a"],
+      [3, 4, "b"],
+    ],
+    want: "a ab? ab? b",
+  },
   { title: "another tool before and after", writes: [[2, 3, "a"]], want: "a? a? a a?" },
-  { title: "an apply that changes only marks", writes: [[0, 1], [1, 1, "a"], [1, 2]], want: "a  ? ?" },
-  { title: "serials that are used again", writes: [[0, 1, "a"], [1, 4, "a"], [1, 2, "b"]], want: "a ab a? a?" },
+  {
+    title: "an apply that changes only marks",
+    writes: [
+      [0, 1],
+      [1, 1, "a"],
+      [1, 2],
+    ],
+    want: "a  ? ?",
+  },
+  {
+    title: "serials that are used again",
+    writes: [
+      [0, 1, "a"],
+      [1, 4, "a"],
+      [1, 2, "b"],
+    ],
+    want: "a b a? a?",
+  },
 ])("records the versions of $title", ({ writes, want }) => {
   expect(describeVersions(recordOf(writes), 4)).toBe(want);
 });
 
 it("has no record of a pushed version, also if its serial had one", () => {
-  const record = recordOf([[0, 1, "a"], [1, 2, "a"]]);
+  const record = recordOf([
+    [0, 1, "a"],
+    [1, 2, "a"],
+  ]);
   expect(withPushedVersion(record, version(3))).toBe(record);
   expect(describeVersions(decodeRecord(encodeRecord(withPushedVersion(record, version(2)))), 3)).toBe("a a? a?");
 });

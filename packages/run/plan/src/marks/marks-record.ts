@@ -9,6 +9,8 @@ export interface MarksRecord {
   readonly spans: readonly Span[];
   /** The `secretVariables` of the last run. */
   readonly variables?: readonly string[] | undefined;
+  /** The variables that have taken a secret from outside the code. */
+  readonly inputs?: readonly string[] | undefined;
   /** Only in the copy of a saved plan: a root that the plan depends on had a secret output. */
   readonly hasSecretSource?: true | undefined;
   /** Only in the copy of a saved plan: where secrets of other roots have entered. Releases up to 0.10 do not store them. */
@@ -41,7 +43,8 @@ export function withVersion(record: MarksRecord, base: Version, next: Version, m
     spans = withSpans(spans, { ...each, isComplete: before.isComplete && marks.isComplete }, intermediate);
   }
   spans = withSpans(spans, marks, { lineage, first: serial, last: serial });
-  return { latest: marks, version: { lineage, serial }, spans: withinLimit(spans, next), variables: record.variables };
+  const { variables, inputs } = record;
+  return { latest: marks, version: { lineage, serial }, spans: withinLimit(spans, next), variables, inputs };
 }
 
 /** `record`, after a push. Returns it unchanged unless the pushed state takes a serial that had a record. */

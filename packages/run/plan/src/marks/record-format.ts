@@ -20,6 +20,7 @@ const isDocument = shape.object({
   links: shape.optional(shape.list(shape.object({}))),
   outputOrigins: shape.optional(shape.list(texts)),
   code: shape.optional(texts),
+  inputs: shape.optional(texts),
   isLost: shape.optional(shape.oneOf(true)),
   history: shape.optional(
     shape.object({
@@ -33,7 +34,8 @@ const isDocument = shape.object({
   ),
 });
 
-export function encodeRecord({ latest, version, spans, variables, hasSecretSource, links }: MarksRecord): string {
+export function encodeRecord(record: MarksRecord): string {
+  const { latest, version, spans, variables, inputs, hasSecretSource, links } = record;
   const byPlaces = Map.groupBy(latest.objects, ([, places]) => JSON.stringify(places));
   const outputs = [...latest.outputs.keys()].sort();
   const document = {
@@ -51,6 +53,7 @@ export function encodeRecord({ latest, version, spans, variables, hasSecretSourc
     links,
     outputOrigins: outputs.map((name) => latest.outputs.get(name)),
     code: latest.isOfOlderRelease ? undefined : [...latest.code].sort(),
+    inputs: inputs?.toSorted(),
     isLost: latest.isLost || undefined,
     history: version && { version: 1, lineage: version.lineage, serial: version.serial, periods: periodsOf(spans) },
   };
@@ -62,7 +65,7 @@ export function decodeRecord(text: string | undefined): MarksRecord {
   if (text === undefined) return noRecord;
   const document = parseShape(text, isDocument);
   if (document === undefined) return { ...noRecord, latest: { ...noMarks, isLost: true } };
-  const { snapshot, history, variables, hasSecretSource, links } = document;
+  const { snapshot, history, variables, inputs = variables, hasSecretSource, links } = document;
   const objects = document.objects.flatMap(({ paths, addresses, origins }) => {
     const places = paths.map((steps, index) => ({ steps, origins: origins?.[index] ?? [] }));
     return addresses.map((address) => [address, places] as const);
@@ -78,7 +81,7 @@ export function decodeRecord(text: string | undefined): MarksRecord {
   };
   const version = history ? { lineage: history.lineage, serial: history.serial } : versionIn(snapshot);
   const spans = history ? history.periods.flatMap(spansOf) : spansWithoutHistory(latest, version);
-  return { latest, version, spans, variables, hasSecretSource, links };
+  return { latest, version, spans, variables, inputs, hasSecretSource, links };
 }
 
 function versionIn(snapshot: string): Version | undefined {

@@ -17,6 +17,8 @@ export interface KnownSecrets {
   readonly earlierValues?: readonly unknown[];
   /** Further places that are secret in an entry of `version`, whose value is `value`. */
   readonly pathsOf?: (entry: StateEntry, value: unknown, version: StateContents) => readonly Steps[];
+  /** Whether `pathsOf` has the marks of a schema that declares this attribute. */
+  readonly isInSchema?: (object: StateObject, attribute: string) => boolean;
   readonly isKey?: (key: string, block: string) => boolean;
   /** Whether the state that a `terraform_remote_state` has read is still read, has all these outputs, and no sensitive one. */
   readonly isPlainRead: (reader: StateObject, outputs: readonly string[]) => boolean;

@@ -49,7 +49,8 @@ type Hiding = (steps: Steps) => HidingReason | undefined;
 
 /** The reasons to hide all of an entry's values, although none is known to be secret. */
 interface Doubts {
-  readonly isOld: boolean;
+  /** Whether an attribute may lack the mark of its schema. The name is undefined for an output. */
+  readonly isOld: (name: string | number | undefined) => boolean;
   readonly isDerived: boolean;
   readonly isLost: boolean;
 }
@@ -60,6 +61,7 @@ export class StateViewer {
   readonly #current: StateContents;
   readonly #hidesAll: boolean;
   readonly #showsAll: boolean;
+  readonly #isInSchema: KnownSecrets["isInSchema"];
 
   /** What one of the `shown` versions or the `current` one marks is hidden in all of them. */
   constructor(shown: readonly StateContents[], current: StateContents, known: KnownSecrets) {
@@ -67,6 +69,7 @@ export class StateViewer {
     this.#current = current;
     this.#hidesAll = known.hidesAll === true;
     this.#showsAll = known.showsAll === true;
+    this.#isInSchema = known.isInSchema;
   }
 
   /** Without the keys that come from secrets. */
@@ -111,7 +114,7 @@ export class StateViewer {
 
   /** The API gives out today's outputs, so only a known secret hides one, whichever release has written it. */
   #outputHiding(output: StateEntry): Hiding {
-    const hiding = this.#hiding(output, { isOld: false, isDerived: false, isLost: this.#current.marks.isLost });
+    const hiding = this.#hiding(output, { isOld: () => false, isDerived: false, isLost: this.#current.marks.isLost });
     const fromCopies = new Set(this.#rules.pathsFromCopies(output).map(formatSteps));
     return (steps) => (fromCopies.has(formatSteps(steps)) ? "sensitive" : hiding(steps));
   }
@@ -121,8 +124,13 @@ export class StateViewer {
       const entry = version.entries.get(address);
       return entry === undefined ? [] : { entry, version };
     });
+    const isKnown = (entry: StateEntry, name: unknown): boolean =>
+      entry.kind === "output" || this.#isInSchema?.(entry, String(name)) === true;
     return {
-      isOld: sides.some(({ version }) => !version.hasSchemaMarks),
+      isOld: (name) =>
+        sides.some(
+          ({ entry, version }) => !version.hasSchemaMarks && !(version.marks.isComplete && isKnown(entry, name)),
+        ),
       isDerived: sides.some(({ entry, version }) => this.#rules.isDerived(entry, version)),
       isLost: sides.some(({ version }) => version.marks.isLost),
     };
@@ -137,7 +145,7 @@ export class StateViewer {
       if (secret.has(formatSteps(steps))) return "sensitive";
       if (steps.length !== depthOfNames) return undefined;
       if (isLost) return "lostRecord";
-      if (isOld && steps[0] !== "id") return "oldRelease";
+      if (steps[0] !== "id" && isOld(steps[0])) return "oldRelease";
       return isDerived ? "derived" : undefined;
     };
   }

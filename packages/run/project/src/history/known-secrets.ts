@@ -40,6 +40,10 @@ export async function viewerFor(
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
     pathsOf: markedToday(project, schemas, session.manager.state),
+    isInSchema({ provider, instance }, name) {
+      const block = schemas.blockOf(provider, instance.resource);
+      return block !== undefined && (block.attributes.has(name) || block.blockTypes.has(name));
+    },
     isKey: (key, block) => (marksOf(project)?.shownKey(key, block, root) ?? key) !== key,
     isPlainRead(reader, names) {
       const [today, outputs] = [current.contents.entries.get(reader.address), stateReads.get(reader.address)];

@@ -25,6 +25,8 @@ export interface EarlierMarks {
   readonly stored: VersionMarks;
   /** The copy in a saved plan. Its apply reads no data source again, so only this has their places. */
   readonly saved: VersionMarks | undefined;
+  /** The variables that took a secret from outside, and are still declared. A run that Terragrunt starts gets them unmarked. */
+  readonly inputs: readonly string[];
 }
 
 /** The marks of the version that an apply has left. One that has not evaluated everything only adds places. */
@@ -35,7 +37,10 @@ export function appliedMarks(
 ): VersionMarks {
   const { root, plan, state } = applied;
   const { stored: old } = earlier;
-  const isWhole = !applied.isPartial && evaluatesAllObjects(plan);
+  // A run that does not follow the secrets from outside cannot know where they are.
+  const isBlind =
+    sources === undefined && (earlier.inputs.length > 0 || [...state.resources.values()].some(isRemoteState));
+  const isWhole = !applied.isPartial && !isBlind && evaluatesAllObjects(plan);
   const isSecretKey = sources?.keyTest(root);
   const keys = instancesOf(state)
     .flatMap(({ address }) => keysIn(address))
@@ -48,13 +53,11 @@ export function appliedMarks(
   const code = codePlaces(root, sources?.received(), state).filter(({ block, entry }) => {
     return isWhole || old.code.has(entry) || (!earlierBlocks.has(block) && !block.startsWith("output."));
   });
-  // A run that does not follow the secrets of other states cannot know where they are.
-  const isBlind = sources === undefined && [...state.resources.values()].some(isRemoteState);
   return {
     isComplete: (isWhole || old.isComplete) && !isBlind,
     isLost: !isWhole && old.isLost,
     isOfOlderRelease: !isWhole && old.isOfOlderRelease,
-    objects: objectPlaces(applied, earlier, readPlaces(sources), isWhole && !isBlind),
+    objects: objectPlaces(applied, earlier, readPlaces(sources), isWhole),
     keys: new Set(keys.map(({ key }) => digestOf(key))),
     outputs: new Map(outputs),
     code: new Set([...(isWhole ? [] : old.code), ...code.map(({ entry }) => entry)]),

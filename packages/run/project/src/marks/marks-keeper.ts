@@ -148,17 +148,19 @@ export class MarksKeeper implements StateMarks {
   }
 
   afterApply(applied: AppliedState): string | undefined {
-    const { plan, state, stored } = applied;
+    const { root, plan, state, stored } = applied;
     const copy = decodeRecord(plan.origin.marks);
     const saved = copy.links === undefined && copy.hasSecretSource === undefined ? undefined : copy.latest;
-    const marks = appliedMarks(applied, { stored: this.#marks, saved }, this.#sources);
+    const earlierInputs = (this.#record.inputs ?? []).filter((name) => root.module.variables.has(name));
+    const marks = appliedMarks(applied, { stored: this.#marks, saved, inputs: earlierInputs }, this.#sources);
     // A root that can take a secret gets a record before it does. Otherwise its first secret would hide all old values.
     const mayTakeSecrets = this.#sources?.variables !== undefined || this.hasSecretSource;
     const isEmpty = state.resources.size + state.outputs.size === 0;
     const isNeeded = hasMarks(marks) || holdsSecret(state, plan.changes) || (mayTakeSecrets && !isEmpty);
     if (!isNeeded && this.#record === noRecord) return undefined;
     const record = withVersion(this.#record, this.#version, stored, marks);
-    const text = encodeRecord({ ...record, variables: this.#sources?.variables });
+    const inputs = this.#sources ? [...(this.#sources.received()?.variables ?? [])] : earlierInputs;
+    const text = encodeRecord({ ...record, variables: this.#sources?.variables, inputs });
     this.onRead({ marks: text, lineage: stored.lineage, serial: stored.serial });
     return text;
   }

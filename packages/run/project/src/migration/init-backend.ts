@@ -22,6 +22,7 @@ import {
 import { isWorthKeeping, recordOf, settingsOfAnyRelease } from "../backend/record-of-release.js";
 import { selectWorkspace } from "../backend/select-workspace.js";
 import type { Project } from "../project.js";
+import { journalTarget } from "../state/find-journal.js";
 import { machineCopies } from "../state/machine-copies.js";
 import { recoverySettings } from "../state/recovery-settings.js";
 import { findWriter } from "../state/writer.js";
@@ -225,6 +226,8 @@ async function migrate(
     dialect,
     log,
     onMoved: moved.set.bind(moved),
+    targetOf: ({ backend, digest }: NamedBackend, name: string) =>
+      journalTarget({ ...project, workspace: name }, backend, digest),
     findWriter: (store: StateStore) => findWriter(project, store, { command: "init" }),
   };
   const recovered = await recoverSource(migration, project);

@@ -5,8 +5,10 @@ import { type Backend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { type Diagnostic, hasErrors, type Log } from "@landform/diagnostics";
 import { formatStateFile, type State, StateManager, statesEqual, unknownCreatesIn } from "@landform/state";
 import { readOnlyRefusal, writeInPlace } from "@landform/system";
+import type { JournalTarget } from "../state/find-journal.js";
 import { type HeldLock, lockLost } from "../state/held-lock.js";
 import { withNotes } from "../state/writer.js";
+import { copyMarks } from "./copy-marks.js";
 import { deleteMigratedCopies, type MigratedFrom } from "./left-copies.js";
 import { lockAndRecover, type MigrationAccess, type OpenedState } from "./migration-lock.js";
 
@@ -45,6 +47,8 @@ export interface Migration extends MigrationAccess {
   readonly isReadOnly?: boolean;
   /** Called when a workspace continues in the destination, also if it had nothing to copy. */
   readonly onMoved?: (workspace: string, toWorkspace: string) => void;
+  /** Where this machine keeps the files of a state, such as its record of marks. */
+  readonly targetOf?: (backend: NamedBackend, workspace: string) => Promise<JournalTarget>;
 }
 
 export interface NamedBackend extends MigratedFrom {
@@ -139,9 +143,16 @@ async function lockAndCopy(migration: Migration, workspace: string, toWorkspace:
   const conflicts = target.store.checkUse?.({ kind: "edit", ignoreRemoteVersion }) ?? [];
   if (hasErrors(conflicts)) return { diagnostics: conflicts, isDeclined: false };
   const result = await withLock(migration, source, "migration source state", (first) =>
-    withLock(migration, target, "migration destination state", (second) =>
-      copyState(migration, source, target, [first, second]),
-    ),
+    withLock(migration, target, "migration destination state", async (second) => {
+      const copied = await copyState(migration, source, target, [first, second]);
+      if (hasErrors(copied.diagnostics) || copied.isDeclined) return copied;
+      const warnings = await copyMarks(
+        migration,
+        { ...source, target: await migration.targetOf?.(from, workspace) },
+        { ...target, target: await migration.targetOf?.(to, toWorkspace) },
+      );
+      return { ...copied, diagnostics: [...copied.diagnostics, ...warnings] };
+    }),
   );
   const hasMoved = !hasErrors(result.diagnostics) && !result.isDeclined;
   const left = hasMoved ? await deleteMigratedCopies(from, workspace, source.manager.lineage) : [];

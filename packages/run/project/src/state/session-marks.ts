@@ -16,6 +16,8 @@ export class SessionMarks {
   #places: MarksPlaces;
   readonly #writesSideObjects: boolean;
   #text: string | undefined;
+  /** The version that the session has begun with, until the record accounts for a later one. */
+  #base: StateFile | undefined;
 
   constructor(places: Pick<MarksPlaces, "target" | "encryption">, writesSideObjects: boolean) {
     this.#places = { ...places, sideObjects: undefined, listed: [] };
@@ -42,6 +44,17 @@ export class SessionMarks {
       if (!marksOfVersion(decodeRecord(value), stored).isComplete) this.#text = unreadableMarks;
     }
     return diagnostics;
+  }
+
+  /** Call once the state is read and recovered. */
+  begin(stored: StateFile | undefined): void {
+    this.#base = this.#text === undefined ? undefined : stored;
+  }
+
+  /** Call at the end of a session without an apply. It records a write that has bypassed `afterEdit`, as `state recover` makes. */
+  async finish(stored: StateFile | undefined): Promise<readonly Diagnostic[]> {
+    const base = this.#base;
+    return base && stored && stored.serial > base.serial ? this.afterEdit(base, stored) : [];
   }
 
   async save(text: string | undefined): Promise<readonly Diagnostic[]> {
@@ -78,6 +91,7 @@ export class SessionMarks {
   }
 
   async #update(change: (record: MarksRecord) => MarksRecord): Promise<readonly Diagnostic[]> {
+    this.#base = undefined;
     const { decodeRecord, encodeRecord, isUnusable } = await import("@landform/plan/marks");
     const record = decodeRecord(this.#text);
     const changed = isUnusable(record) ? record : change(record);

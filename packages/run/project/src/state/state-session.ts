@@ -136,6 +136,7 @@ export class StateSession {
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
       return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+    session.marks.begin(session.manager.stored);
     const { lineage = "", serial = 0 } = session.manager.stored ?? {};
     await readMarksInto(project, { marks: session.marks.text, lineage, serial });
     return {
@@ -291,9 +292,11 @@ export class StateSession {
     await this.#snapshots.stop();
     await this.#saving;
     await this.#journal?.close();
+    const hasSaved = this.#journal !== undefined || this.#saving !== undefined;
+    const unrecorded = hasSaved ? [] : await this.marks.finish(this.manager.stored);
     const remaining = await this.copies.finish();
     const problems = (await this.#lock?.release()) ?? [];
-    return [...this.#notices.splice(0), ...remaining, ...problems];
+    return [...this.#notices.splice(0), ...unrecorded, ...remaining, ...problems];
   }
 
   async #acquireLock(): Promise<readonly Diagnostic[]> {
