@@ -175,10 +175,11 @@ describe("old secrets", () => {
   it("hides the key of a removed object that came from a copy, also in a dry run of a restore", async () => {
     const holder = data("db", 'sensitive("planted-1")');
     const { box, run } = await applied([
-      holder + data("user", "terraform_data.db.id", 'for_each = toset(["PLANTED-1"])'),
+      holder,
+      holder + data("user", "1", "for_each = toset([upper(terraform_data.db.output)])"),
       holder,
     ]);
-    expect(box.read("1.json")).toContain("PLANTED-1");
+    expect(box.read("2.json")).toContain("PLANTED-1");
     for (const line of [
       "state diff",
       "state history -json",

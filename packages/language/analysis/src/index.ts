@@ -21,6 +21,7 @@ export {
   type ConcealedParts,
   callsSensitiveOutput,
   concealedParts,
+  copiedKeyBlocks,
   type IsNewlyMarked,
   markedByCode,
   secretArguments,

@@ -209,6 +209,12 @@ export function secretKeyBlocks(root: ModuleNode, received: ReceivedSecrets, wit
   return new Set(new ModuleTaints(root, undefined, { depth: 0, received, keys }).secretKeyBlocks());
 }
 
+/** The same for the keys that are computed from the concealed parts of stored objects, or from a module's sensitive output. */
+export function copiedKeyBlocks(root: ModuleNode, copies: NonNullable<Sources["copies"]>): readonly string[] {
+  const trace = { depth: 0, copies: copyTaints(copies), losesOutputs: true };
+  return new ModuleTaints(root, undefined, trace).secretKeyBlocks();
+}
+
 function nestsInDynamic({ module, children }: ModuleNode): boolean {
   const nests = (body: Body): boolean => blocksOf(body).some((block) => hasNestedContent(block) || nests(block.body));
   const resources = [...module.managedResources.values(), ...module.dataResources.values()];

@@ -79,7 +79,7 @@ describe("an argument that stops using another root's secret", { timeout: 120_00
     const before = { ...plainSecret, ...linked(usesSecret) };
     const unlinked = Object.keys(linked("")).map((name) => [name, name === "b/main.tf" ? usesNone : ""]);
     const { directory, text, shown } = await edited(before, Object.fromEntries(unlinked), (applied) => {
-      const [marks, state] = [/\.marks$/, /^b.*\.tfstate$/].map((name) => filesIn(applied, name));
+      const [marks, state] = [/^b.*\.marks$/, /^b.*\.tfstate$/].map((name) => filesIn(applied, name));
       expect(marks).toEqual([`${state[0]}.marks`]);
       expect(readFileSync(marks[0], "utf8")).not.toMatch(/hsifdrows/i);
       expect(readFileSync(state[0], "utf8")).not.toMatch(/"get_attr"|"sensitive":|marks/);

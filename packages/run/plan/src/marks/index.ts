@@ -14,7 +14,7 @@ export {
   digestOf,
   hasMarks,
   isMarkedKey,
-  noMarks,
+  keysEntry,
   objectDigest,
   outermostPlaces,
   type Place,

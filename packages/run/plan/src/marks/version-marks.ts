@@ -28,7 +28,7 @@ export interface VersionMarks {
   readonly keys: ReadonlySet<string>;
   /** The origins of each output, by its name. */
   readonly outputs: ReadonlyMap<string, readonly string[]>;
-  /** The places to which the applied code could give a secret, as `codeEntry` names them. */
+  /** The places to which the applied code could give a secret, as `codeEntry` and `keysEntry` name them. */
   readonly code: ReadonlySet<string>;
 }
 
@@ -53,6 +53,11 @@ export function objectDigest(address: AbsResourceInstance): string {
 /** `block` is the address of a resource without keys, or `output.NAME`. `names` lead into its value. */
 export function codeEntry(block: string, names: readonly string[]): string {
   return `${digestOf(block)}.${digestOf(JSON.stringify(names))}`;
+}
+
+/** The entry for a block, `TYPE.NAME` or `module.NAME`, whose instance keys are computed from a copy of a secret. */
+export function keysEntry(block: string): string {
+  return codeEntry("for_each", [block]);
 }
 
 export function placesOf({ objects }: VersionMarks, address: AbsResourceInstance): readonly Place[] {

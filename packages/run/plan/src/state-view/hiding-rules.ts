@@ -2,7 +2,7 @@
 
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { isRecord, memoize } from "@landform/diagnostics";
-import { isMarkedKey } from "../marks/version-marks.js";
+import { isMarkedKey, keysEntry } from "../marks/version-marks.js";
 import { dependencyTest } from "../secrets/dependency-test.js";
 import { isPlainWord, secretFinder } from "../secrets/find-secrets.js";
 import { createSecretMasker } from "../secrets/secret-masker.js";
@@ -66,8 +66,10 @@ export class HidingRules {
   isSecretKey(key: string, block: string, entry: StateEntry, version: StateContents): boolean {
     if (this.#known.isKey?.(key, block) === true || this.#isSecretIn(version)(key)) return true;
     if (this.#versions.some(({ marks }) => isMarkedKey(marks, key))) return true;
-    const isGone = !this.#current.entries.has(entry.address);
-    return isUnusual(key) && isGone && (version.marks.isLost || this.isDerived(entry, version));
+    if (!isUnusual(key) || this.#current.entries.has(entry.address)) return false;
+    const { isComplete, isLost, isOfOlderRelease, code } = version.marks;
+    if (isLost || code.has(keysEntry(block))) return true;
+    return (!isComplete || isOfOlderRelease) && this.#dependsOnHolder(entry, version);
   }
 
   /** Whether `output` has the value that the last apply has printed, and nothing has marked that since. */
@@ -95,7 +97,10 @@ export class HidingRules {
 
   /** Whether any value of `entry` may have been computed from a secret that `version` does not mark. */
   isDerived(entry: StateEntry, version: StateContents): boolean {
-    if (version.marks.isComplete) return false;
+    return !version.marks.isComplete && this.#dependsOnHolder(entry, version);
+  }
+
+  #dependsOnHolder(entry: StateEntry, version: StateContents): boolean {
     const sources = entry.kind === "output" ? [...blocksOf(version).keys()] : entry.dependencies;
     return sources.some((block) => this.#spreads(version)(block));
   }

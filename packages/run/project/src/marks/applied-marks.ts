@@ -16,7 +16,7 @@ import {
 } from "@landform/plan/marks";
 import type { State, StoredObject } from "@landform/state";
 import type { AppliedState } from "../other-states.js";
-import { codePlaces } from "./code-places.js";
+import { codePlaces, copiedKeyEntries } from "./code-places.js";
 import type { SecretSources } from "./secret-sources.js";
 
 /** What was known before an apply. */
@@ -60,7 +60,7 @@ export function appliedMarks(
     objects: objectPlaces(applied, earlier, readPlaces(sources), isWhole),
     keys: new Set(keys.map(({ key }) => digestOf(key))),
     outputs: new Map(outputs),
-    code: new Set([...(isWhole ? [] : old.code), ...code.map(({ entry }) => entry)]),
+    code: new Set([...(isWhole ? [] : old.code), ...code.map(({ entry }) => entry), ...copiedKeyEntries(root, state)]),
   };
 }
 

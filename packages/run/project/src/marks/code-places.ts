@@ -2,10 +2,10 @@
 // code, and views trust it only where it finds more today: there, somebody has marked a secret afterwards.
 
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
-import { type IsNewlyMarked, type ReceivedSecrets, secretPlacesInCode } from "@landform/analysis";
+import { copiedKeyBlocks, type IsNewlyMarked, type ReceivedSecrets, secretPlacesInCode } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
 import { plainKey } from "@landform/cty";
-import { codeEntry, instancesOf } from "@landform/plan/marks";
+import { codeEntry, instancesOf, keysEntry } from "@landform/plan/marks";
 import type { State } from "@landform/state";
 
 export interface CodePlace {
@@ -32,6 +32,12 @@ export function codePlaces(
     argument: block.startsWith("output.") ? undefined : names[0],
     entry: codeEntry(block, names),
   }));
+}
+
+/** A plan shows these keys, as Terraform does. The history hides them once their instances are gone. */
+export function copiedKeyEntries(root: ModuleNode, state: State): readonly string[] {
+  const copies = instancesOf(state).map(({ address, current }) => ({ address, paths: current?.concealed ?? [] }));
+  return copiedKeyBlocks(root, copies).map(keysEntry);
 }
 
 export function newlyMarked(today: () => readonly CodePlace[], recorded: ReadonlySet<string>): IsNewlyMarked {
