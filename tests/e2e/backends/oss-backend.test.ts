@@ -309,18 +309,22 @@ output "v" { value = data.terraform_remote_state.r.outputs.v }
     expect(await ours.ok("output", "-raw", "v")).toBe("remote");
   });
 
-  it('migrate every workspace away from prefix = "", or fail', async () => {
+  it('migrate from prefix = "" only if no folder may be another root\'s', async () => {
     const here = sandbox({ "main.tf": resources, "backend.tf": block({ prefix: "" }) });
     const [ours, inProd] = [toolIn(here, {}), toolIn(here, { TF_WORKSPACE: "prod" })];
     await ours.ok("init");
-    await inProd.ok("apply", "-auto-approve", "-var=v=kept");
+    await ours.ok("apply", "-auto-approve", "-var=v=own");
+    await inProd.ok("apply", "-auto-approve", "-var=v=doubtful");
     here.write({ "backend.tf": "" });
+    const { code, text } = await ours.run("init", "-force-copy", "-no-color");
+    expect([code, text.match(/root's prefix: [^.]*/g)]).toEqual([1, ['root\'s prefix: "prod"']]);
+    expect(() => here.read("terraform.tfstate")).toThrow("ENOENT");
+    server.objects.delete("prod/terraform.tfstate");
     server.intercept = (line) => (line.trim() === "LIST" ? "deny" : undefined);
     expect((await ours.run("init", "-force-copy")).code).toBe(1);
     server.intercept = undefined;
-    const { code, text } = await ours.run("init", "-force-copy", "-no-color");
-    expect([code, text.match(/for workspaces: [^.]*/g)]).toEqual([0, ['for workspaces: "prod"']]);
-    expect(await inProd.ok("output", "-raw", "v")).toBe("kept");
+    await ours.ok("init", "-force-copy");
+    expect(await ours.ok("output", "-raw", "v")).toBe("own");
   });
 
   it("order roots with -all, also with recovery = false", async () => {

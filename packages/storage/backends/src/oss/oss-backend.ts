@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { HttpClient, isSignInProblem } from "@landform/http";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { type FolderStorage, folderBackend } from "../object-storage/folder-backend.js";
@@ -37,32 +38,31 @@ export async function createOssBackend(config: Value, context: BackendContext): 
     store: (key) => new OssStateStore(bucket, key, table, log),
   };
   const backend = folderBackend(storage, context);
-  return { value: hasPrefix ? backend : namingDoubtfulWorkspaces(backend, context), diagnostics: [] };
+  return { value: hasPrefix ? backend : refusingDoubtfulWorkspaces(backend, context), diagnostics: [] };
 }
 
-/** Without a prefix, a workspace's state has the same key as that of a root whose prefix is the workspace's name. */
-function namingDoubtfulWorkspaces(backend: Backend, { onNotice }: BackendContext): Backend {
-  let hasWarned = false;
+/**
+ * Without a prefix, a workspace's state has the same key as that of a root whose prefix is the workspace's name. So a
+ * migration can neither copy such a state nor leave it behind.
+ */
+function refusingDoubtfulWorkspaces(backend: Backend, { dialect }: BackendContext): Backend {
   return {
     ...backend,
     async workspaces(options) {
       const listed = await backend.workspaces(options);
-      const names = listed.value.filter((name) => name !== defaultWorkspace);
-      if (options?.isExhaustive && names.length > 0 && !hasWarned) {
-        hasWarned = true;
-        onNotice?.(doubtfulWorkspaces(names));
-      }
-      return listed;
+      const folders = options?.isExhaustive ? listed.value.filter((name) => name !== defaultWorkspace) : [];
+      if (folders.length === 0) return listed;
+      return { value: [defaultWorkspace], diagnostics: [doubtfulWorkspaces(folders, commandOf(dialect))] };
     },
   };
 }
 
-function doubtfulWorkspaces(names: readonly string[]): Diagnostic {
+function doubtfulWorkspaces(folders: readonly string[], command: string): Diagnostic {
   return {
-    severity: "warning",
-    summary: "Some workspaces may be other roots' states",
-    detail: `With prefix = "", the migration takes these folders of the bucket for workspaces: ${names.map((name) => quoted(name)).join(", ")}.
+    severity: "error",
+    summary: "Cannot tell which states belong to this root",
+    detail: `With prefix = "", each of these folders of the bucket is either a workspace of this root or another root's prefix: ${folders.map((name) => quoted(name)).join(", ")}. Nothing was copied.
 
-If one is another root's prefix, never apply or destroy that workspace: it has the other root's objects.`,
+Put the old backend settings back, and save each workspace of this root with "TF_WORKSPACE=NAME ${command} state pull". Then change the settings, run "${command} init -reconfigure", and store each state with "workspace new" and "state push".`,
   };
 }
