@@ -154,6 +154,8 @@ export type DiagnosticExtra =
   | { readonly kind: "stateForbidden" }
   /** The run no longer holds the state lock, the backend stopped answering, or a journal could not be written or read. */
   | { readonly kind: "lockLost" | "backendTimeout" | "journalFailure" }
+  /** A journal or the state's records exist, but this run cannot use them. An apply stops for that. */
+  | { readonly kind: "unusableJournal" }
   /** The objects beside the state may not be listed or read, so they may hide a journal. */
   | { readonly kind: "journalDenied" }
   /** A state is deleted, but the objects beside it could not be. */

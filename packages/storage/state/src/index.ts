@@ -31,7 +31,7 @@ export { readCarriedJournal } from "./journal/carried-journal-json.js";
 export { followsJournal } from "./journal/follows-journal.js";
 export { formatJournalRecord, type JournalRecord, journaledName, journalPosition } from "./journal/journal-record.js";
 export { moveRecords } from "./journal/move-records.js";
-export { readJournal } from "./journal/read-journal.js";
+export { isLaterJournal, readJournal } from "./journal/read-journal.js";
 export {
   type Discrepancies,
   mayHaveCreated,

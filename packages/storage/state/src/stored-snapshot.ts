@@ -49,6 +49,6 @@ const unreadable: Diagnostic = {
   severity: "warning",
   summary: "The state may be incomplete",
   detail:
-    'The state lists unfinished operations in its "landform_journal" member, which is damaged or was written by a later version of landform. Run a plan with that version before you apply.',
-  extra: { kind: "journalFailure" },
+    'The state lists unfinished operations in its "landform_journal" member, which is damaged or was written by a later version of landform. Apply with that version. To give them up, delete that member from the output of "state pull", raise its serial, and run "state push".',
+  extra: { kind: "unusableJournal" },
 };

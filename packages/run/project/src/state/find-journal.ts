@@ -7,7 +7,7 @@ import type { Dialect } from "@landform/dialect";
 import { readJournal } from "@landform/state";
 import { isOpenIn, isStream } from "@landform/system";
 import type { Project } from "../project.js";
-import { readJournalFile, removeJournal } from "./journal-file.js";
+import { journalFileProblem, readJournalFile, removeJournal } from "./journal-file.js";
 
 /** The journal files of a state. */
 export interface JournalTarget {
@@ -127,7 +127,7 @@ export function journalStatus(target: JournalTarget, dialect: Dialect): JournalS
 
 export function fileStatus(file: string, dialect: Dialect): JournalStatus {
   const text = readJournalFile(file);
-  if (text === undefined) return "none";
+  if (text === undefined) return journalFileProblem(file) === undefined ? "none" : "abandoned";
   const start = startOf(text, dialect);
   if (start === undefined) return "abandoned";
   if (start.pid === undefined) return "reminder";

@@ -1,11 +1,25 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
-import { followsJournal, type JournalRecord, readJournal, type SideObjects, type StateManager } from "@landform/state";
+import {
+  followsJournal,
+  isLaterJournal,
+  type JournalRecord,
+  readJournal,
+  type SideObjects,
+  type StateManager,
+} from "@landform/state";
 import { isSetAside, type JournalTarget, journalFiles, setAsideFiles } from "./find-journal.js";
-import { deniedJournal, hiddenJournal, incompleteJournal, ofOtherBackend, undecryptable } from "./interrupted-run.js";
+import {
+  deniedJournal,
+  hiddenJournal,
+  incompleteJournal,
+  ofOtherBackend,
+  undecryptable,
+  unusableJournal,
+} from "./interrupted-run.js";
 import { type BatchList, journalNotRead, readRuns, type StartRecord, type StoredRun } from "./journal-batches.js";
-import { readJournalFile, removeJournal } from "./journal-file.js";
+import { journalFileProblem, readJournalFile, removeJournal } from "./journal-file.js";
 import { decryptJournal } from "./journal-text.js";
 
 /** Where the journals of one state can be. */
@@ -62,6 +76,8 @@ export function hasKnownBatches({ batches, manager }: JournalPlaces): boolean {
   return (batches.kind === "done" ? batches.value.length : (manager.journal?.run?.batches ?? 0)) > 0;
 }
 
+const laterVersion = "a later version of landform has written it";
+
 async function readStored(
   places: JournalPlaces,
   files: readonly LocalJournal[],
@@ -71,16 +87,22 @@ async function readStored(
   if (sideObjects === undefined) return [];
   const read = batches.kind === "done" ? await readRuns(sideObjects, batches.value, dialect, encryption) : batches;
   if (read.kind === "done") {
-    for (const { id, problem } of read.value)
-      if (problem !== undefined)
-        diagnostics.push(undecryptable(`the objects journal-${id}-* beside the state`, problem));
-    return read.value.filter(({ problem }) => problem === undefined);
+    for (const { id, problem, isLater } of read.value) {
+      const place = `the objects journal-${id}-* beside the state`;
+      if (isLater) diagnostics.push(unusableJournal(place, laterVersion));
+      else if (problem !== undefined) diagnostics.push(undecryptable(place, problem));
+    }
+    return read.value.filter(({ problem, isLater }) => problem === undefined && !isLater);
   }
   if (read.kind === "failed") diagnostics.push(journalNotRead(read.message));
   else if (reportsDenial === true || read.remedy !== undefined)
     diagnostics.push(deniedJournal(read.message, read.remedy));
   else if (hasKnownBatches(places) && files.every(({ start }) => start.run === undefined))
-    diagnostics.push(hiddenJournal(read.message));
+    diagnostics.push(
+      batches.kind === "done"
+        ? unusableJournal("objects beside the state", `this run may not read them (${read.message})`)
+        : hiddenJournal(read.message),
+    );
   return [];
 }
 
@@ -112,7 +134,11 @@ async function readFile(
   diagnostics: Diagnostic[],
 ): Promise<LocalJournal | undefined> {
   const stored = readJournalFile(file);
-  if (stored === undefined) return undefined;
+  if (stored === undefined || isLaterJournal(stored)) {
+    const problem = stored === undefined ? journalFileProblem(file) : laterVersion;
+    if (problem !== undefined) diagnostics.push(unusableJournal(file, problem));
+    return undefined;
+  }
   const text = await decryptJournal(stored, encryption);
   if (typeof text !== "string") {
     diagnostics.push(undecryptable(file, text.message));

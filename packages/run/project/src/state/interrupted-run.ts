@@ -43,7 +43,7 @@ export const incompleteJournal: Diagnostic = {
   extra: { kind: "journalFailure" },
 };
 
-/** A journal is in side objects that this run's credentials may not list or read. */
+/** A journal is in side objects that this run's credentials may not list. */
 export function hiddenJournal(problem: string): Diagnostic {
   const detail = `Its last changes are recorded in objects beside the state, which this run may not read: ${problem}\n\nBefore you apply, run a plan with the credentials of that run. Otherwise its last objects are created again.`;
   return { ...incompleteJournal, detail };
@@ -69,6 +69,16 @@ export function undecryptable(place: string, problem: string): Diagnostic {
     `Its last changes may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`,
     [],
   );
+}
+
+/** A journal that the next apply would replace or ignore, and so create its objects a second time. */
+export function unusableJournal(place: string, problem: string): Diagnostic {
+  return {
+    severity: "warning",
+    summary: "The journal of an interrupted run cannot be read",
+    detail: `That run may have created objects that the state lacks. Its journal is in ${place}, but ${problem}. Run a plan with the credentials and the version of landform that wrote it. Or import those objects, and delete the journal.`,
+    extra: { kind: "unusableJournal" },
+  };
 }
 
 export function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic {

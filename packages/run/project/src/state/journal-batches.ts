@@ -2,6 +2,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalCipher, JournalEncryption } from "@landform/encryption";
 import {
+  isLaterJournal,
   type JournalRecord,
   maxSideObjectBytes,
   readJournal,
@@ -31,6 +32,8 @@ export interface StoredRun {
   readonly isDamaged: boolean;
   /** Why the batches cannot be decrypted. */
   readonly problem?: string;
+  /** The batches have the format of a later release. */
+  readonly isLater?: boolean;
 }
 
 const namePattern = /^journal-([0-9a-f]+)-(\d+)-(\d+)-(\d+)$/;
@@ -117,7 +120,7 @@ async function decodeBatches(
   contents: ReadonlyMap<string, Uint8Array>,
   dialect: Dialect,
   encryption: JournalEncryption | undefined,
-): Promise<Pick<StoredRun, "batches" | "isDamaged" | "problem">> {
+): Promise<Pick<StoredRun, "batches" | "isDamaged" | "problem" | "isLater">> {
   const batches: Batch[] = [];
   let isDamaged = false;
   for (const [at, name] of names.entries()) {
@@ -126,6 +129,7 @@ async function decodeBatches(
     // The run was killed while it wrote a batch that lacks parts, and so started none of its operations.
     if (part !== 0 || own.length < parts) continue;
     const stored = Buffer.concat(own.flatMap((each) => contents.get(each) ?? [])).toString();
+    if (isLaterJournal(stored)) return { batches: [], isDamaged, isLater: true };
     const text = await decryptJournal(stored, encryption);
     if (typeof text !== "string") return { batches: [], isDamaged, problem: text.message };
     if (text === stored && (await encryption?.acceptsPlain?.()) === false)

@@ -1,5 +1,7 @@
 import {
+  accessSync,
   closeSync,
+  constants,
   existsSync,
   fdatasync,
   mkdirSync,
@@ -130,6 +132,16 @@ export function readJournalFile(file: string): string | undefined {
     return existsSync(file) ? readFileSync(file, "utf8") : undefined;
   } catch {
     return undefined;
+  }
+}
+
+/** Why `readJournalFile` has found nothing, if there is such a file. */
+export function journalFileProblem(file: string): string | undefined {
+  try {
+    if (existsSync(file)) accessSync(file, constants.R_OK);
+    return undefined;
+  } catch (error) {
+    return fileProblem(error);
   }
 }
 

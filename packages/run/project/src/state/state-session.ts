@@ -81,6 +81,8 @@ export class StateSession {
   /** The journal of another run that this session has not recovered. */
   #unreadJournal: "none" | "active" | "abandoned" = "none";
   #journalWarnings: readonly Diagnostic[] = [];
+  /** The warnings about journals and records that this session cannot use. They stop an apply. */
+  #unusable: readonly Diagnostic[] = [];
   /** The last call of `save` since the current apply began. It follows all earlier ones. */
   #saving: Promise<SavedState> | undefined;
   #isClosed = false;
@@ -139,6 +141,7 @@ export class StateSession {
     session.marks.begin(session.manager.stored);
     const { lineage = "", serial = 0 } = session.manager.stored ?? {};
     await readMarksInto(project, { marks: session.marks.text, lineage, serial });
+    session.#unusable = readProblems.filter(({ extra }) => extra?.kind === "unusableJournal");
     return {
       value: session,
       diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
@@ -212,6 +215,7 @@ export class StateSession {
    */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
+    if (this.#unusable.length > 0) return this.#unusable.map((warning) => ({ ...warning, severity: "error" }));
     if (this.#unreadJournal === "abandoned" || this.#recovery?.isStored === false) return [unreadJournal("error")];
     const problems = [
       ...((await this.#parts.store.checkWritable?.()) ?? []),

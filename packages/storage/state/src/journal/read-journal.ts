@@ -16,6 +16,12 @@ export function readJournal(text: string, dialect: Dialect): readonly JournalRec
   return records;
 }
 
+/** Whether `readJournal` finds nothing in `text` because a later release has written it. */
+export function isLaterJournal(text: string): boolean {
+  const { kind, version } = parseLine(text.split("\n", 1).join()) ?? {};
+  return kind === "start" && typeof version === "number" && version > journalVersion;
+}
+
 type Fields = Readonly<Record<string, unknown>>;
 
 function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {

@@ -111,6 +111,6 @@ const unreadable: Diagnostic = {
   severity: "warning",
   summary: "The state may be incomplete",
   detail:
-    'The "landform_records" member of the state is damaged, or was written by a later version of landform. It lists unfinished and failed changes, and the next write drops it. Use that version to apply.',
-  extra: { kind: "journalFailure" },
+    'The "landform_records" member of the state is damaged, or was written by a later version of landform. It lists unfinished and failed changes. Apply with that version. To give them up, delete that member from the output of "state pull", raise its serial, and run "state push".',
+  extra: { kind: "unusableJournal" },
 };
