@@ -18,7 +18,7 @@ describe.skipIf(!havePostgres)("reading another root's state (needs PostgreSQL)"
   it.each([
     { login: "reader", workspace: "prod", want: "No changes" },
     { login: "reader", workspace: "typo", want: "Unable to find remote state" },
-    { login: "tester", workspace: "typo", want: "No changes" },
+    { login: "tester", workspace: "typo", want: "workspace new typo" },
     { login: "stranger", workspace: "prod", want: "permission denied" },
   ])("gives $login in the workspace $workspace: $want", async ({ login, workspace, want }) => {
     const box = sandbox({

@@ -1,8 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { s3Configuration, stateBucket } from "../../support/installed-command.js";
 import { sandbox } from "../../support/sandbox.js";
-import { haveMoto } from "../../support/servers/moto.mjs";
 
 const files = {
   ".git/HEAD": "",
@@ -57,24 +55,6 @@ describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
     const { code, stderr } = await sandbox(files).run(line.split(" "), { env });
     expect({ code, said: stderr.match(/^TF_.*/gm)?.join("\n") ?? "" }, stderr).toEqual({ code: 0, said });
   });
-
-  it.skipIf(!haveMoto)(
-    "init warns before it creates a further workspace that only the variable names (needs moto_server)",
-    async () => {
-      const { env } = await stateBucket();
-      const box = sandbox({ "main.tf": s3Configuration });
-      const run = (line, workspace = "") => box.run(line.split(" "), { env: { ...env, TF_WORKSPACE: workspace } });
-      expect((await run("init", "first")).code).toBe(0);
-      for (const [line, name] of Object.entries({ init: "typo", "init -all": "other" })) {
-        const { code, stdout, stderr } = await run(line, name);
-        expect(stdout + stderr).toContain(`Currently selected workspace "${name}" does not exist`);
-        expect(code).toBe(0);
-      }
-      box.write({ "landform.roots.hcl": 'root "." {\n for_each = ["dev"]\n workspace = each.key\n}' });
-      expect((await run("-root=@dev init")).code).toBe(0);
-      expect((await run("workspace list")).stdout.match(/\w+/g)).toEqual(["default", "dev", "first", "other", "typo"]);
-    },
-  );
 });
 
 describe("the saved plan of one unit", () => {

@@ -92,7 +92,7 @@ async function withRootOfOperands(options: GlobalOptions): Promise<GlobalOptions
 }
 
 /** Whether `TF_DATA_DIR` looks like the data directory of an environment. */
-export function mayNameEnvironment(env: ProcessEnvironment): boolean {
+function mayNameEnvironment(env: ProcessEnvironment): boolean {
   return path.basename(path.dirname(env.TF_DATA_DIR ?? "")) === "instances";
 }
 

@@ -9,7 +9,7 @@ import {
   valueToJson,
 } from "@landform/cty";
 import { type Diagnostic, hasErrors, memoize, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, shellWord } from "@landform/dialect";
 import { attr, type DataSource, isUnknown, type Reporter, withClient } from "@landform/provider-sdk";
 import { coerceValue } from "@landform/schema";
 import {
@@ -155,11 +155,13 @@ async function readOutputs(
   const file = decrypted && readStateFile(decrypted, context.dialect);
   if (file !== undefined && problems.haveErrors(file.diagnostics)) return undefined;
   if (file?.value !== undefined) return file.value.state.outputs;
-  return reporter.error(
-    "Unable to find remote state",
-    'The backend has no state for this workspace. Check "config" and "workspace", and apply that configuration first.',
-    "workspace",
-  );
+  return reporter.error("Unable to find remote state", missingStateDetail(workspace), "workspace");
+}
+
+function missingStateDetail(workspace: string): string {
+  const advice = 'Check "config" and "workspace", and apply that configuration first.';
+  if (workspace === defaultWorkspace) return `The backend has no state for this workspace. ${advice}`;
+  return `The backend has no state for the workspace ${quoted(workspace)}. ${advice} If that workspace is meant to be empty, create it there with "workspace new ${shellWord(workspace)}".`;
 }
 
 async function openStore(

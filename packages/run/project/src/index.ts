@@ -5,6 +5,13 @@ export { analyzeDirectory } from "./analyze-directory.js";
 export { hasRemoteWorkspaces, stateStoreProvider } from "./backend/backend-block.js";
 export { checkLocalRun } from "./backend/check-local-run.js";
 export { cloudNames } from "./backend/cloud-messages.js";
+export {
+  checkSelectedWorkspace,
+  forgetRefusedWorkspaces,
+  wasWorkspaceRefused,
+  withoutCreatingWorkspace,
+  workspacesIfMissing,
+} from "./backend/missing-workspace.js";
 export { openBackend, settingsInUse } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
 export { createServiceFinder } from "./backend/service-finder.js";
@@ -45,7 +52,6 @@ export {
 } from "./init/init-providers.js";
 export { installModules, lockingModules } from "./init/install-modules.js";
 export { installProjectModules } from "./init/install-project-modules.js";
-export { missingWorkspaceWarnings } from "./init/missing-workspace.js";
 export { lacksProviders, needsInit } from "./init/needs-init.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { collectInputs } from "./inputs/collect-inputs.js";

@@ -1,14 +1,6 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { hasErrors } from "@landform/diagnostics";
-import {
-  describeLock,
-  formatStateFile,
-  isStateConflict,
-  type LockInfo,
-  overrideStore,
-  StateManager,
-  type StateStore,
-} from "@landform/state";
+import { describeLock, isStateConflict, type LockInfo, StateManager, type StateStore } from "@landform/state";
 import type { BackendContext } from "./backend.js";
 import { newLockInfo } from "./new-lock-info.js";
 import { problem } from "./remote-problems.js";
@@ -16,13 +8,14 @@ import { problem } from "./remote-problems.js";
 /**
  * Create a workspace by storing an empty state, under a lock if the store has one. With `conditional`, a view of the store
  * whose write cannot replace another's, no lock is taken: after a kill, nobody could unlock a workspace that does not exist.
+ * A reader creates nothing, and finds no state in the store.
  */
 export async function makeWorkspace(
   store: StateStore,
   { dialect, log, readOnly, stateEncryption }: BackendContext,
   conditional?: StateStore,
 ): Promise<WithDiagnostics<StateStore | undefined>> {
-  if (readOnly === true) return { value: emptyIfMissing(store, dialect), diagnostics: [] };
+  if (readOnly === true) return { value: store, diagnostics: [] };
   const encryption = await stateEncryption?.();
   if (encryption !== undefined && hasErrors(encryption.diagnostics))
     return { value: undefined, diagnostics: encryption.diagnostics };
@@ -48,18 +41,6 @@ export async function makeWorkspace(
 function notLocked(message: string, holder: LockInfo | undefined): WithDiagnostics<undefined> {
   const detail = holder === undefined ? "" : describeLock(holder);
   return { value: undefined, diagnostics: [{ ...problem(`failed to lock state: ${message}`), detail }] };
-}
-
-/** A reader sees what it would after creating the workspace. It must not write: it does not have the owner's encryption. */
-function emptyIfMissing(store: StateStore, dialect: BackendContext["dialect"]): StateStore {
-  const empty = Buffer.from(formatStateFile(new StateManager(store, dialect).file(), "indented", dialect));
-  const read: StateStore["read"] = async (options) => {
-    // No release has written a state that does not exist.
-    if (options?.onlyForWriter) return store.read(options);
-    const { value = empty, diagnostics } = await store.read();
-    return { value, diagnostics };
-  };
-  return overrideStore(store, { read });
 }
 
 async function storeEmpty(manager: StateManager): Promise<readonly Diagnostic[]> {

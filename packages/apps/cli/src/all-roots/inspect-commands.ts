@@ -64,7 +64,6 @@ export const init = rootsCommand({
       return reportError(context, "Invalid argument", 'The only value of -lockfile is "readonly".');
     const options = {
       upgrade: flags.upgrade,
-      warnsOfNewWorkspace: !!context.env.TF_WORKSPACE,
       readOnlyLockFile: flags.lockfile === "readonly",
       backendConfig: flags["backend-config"].map((item) => (item.includes("=") ? item : path.resolve(item))),
       ...(flags.reconfigure && { changedBackend: "forget" as const }),

@@ -5,6 +5,7 @@ import type { Command } from "../command.js";
 export {
   abandonedStateWarnings,
   checkPendingMovesOfRoot,
+  declaredEnvironmentsIn,
   findStage,
   openEnvironment,
   ownerOfState,

@@ -2,16 +2,17 @@ import { plain } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import {
+  checkSelectedWorkspace,
+  forgetRefusedWorkspaces,
   hasRemoteWorkspaces,
   initBackend,
   type MigrationAnswer,
   type MigrationQuestion,
-  missingWorkspaceWarnings,
   type NameQuestion,
   type Project,
 } from "@landform/project";
 import type { CommandContext } from "../command.js";
-import { mayNameEnvironment } from "../root-option.js";
+import { isBelowRootsFile } from "../roots-file.js";
 import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";
@@ -66,10 +67,17 @@ export async function initProjectBackend(
   });
   if (report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) })) return false;
   if (hasRemoteWorkspaces(project)) return initWorkspace(context, project, mayAsk);
-  // A workspace that the roots file names needs no "workspace new".
-  const { environment, env } = context;
-  const isDeclared = environment ? environment.root.settings.workspace !== undefined : mayNameEnvironment(env);
-  return isDeclared || !report(context, await missingWorkspaceWarnings(project));
+  const isExempt = await isWorkspaceDeclared(context, project);
+  return !report(context, isExempt ? forgetRefusedWorkspaces(project) : await checkSelectedWorkspace(project));
+}
+
+/** A workspace that the roots file names needs no `workspace new`. */
+async function isWorkspaceDeclared({ environment, env }: CommandContext, project: Project): Promise<boolean> {
+  if (environment) return environment.root.settings.workspace !== undefined;
+  if (project.workspace === "default" || !isBelowRootsFile(project.directory)) return false;
+  const { declaredEnvironmentsIn } = await import("../groups/all-roots.js");
+  const declared = await declaredEnvironmentsIn(project.directory, env);
+  return declared.some(({ root }) => root.settings.workspace === project.workspace);
 }
 
 async function askName(question: NameQuestion, context: CommandContext): Promise<string | undefined> {

@@ -189,6 +189,7 @@ export class Runner {
         ...(this.settings.environment?.backendConfig ?? []),
         ...backendConfig.map((item) => (item.includes("=") ? item : resolve(item))),
       ],
+      allowsNewWorkspace: (options.workspace ?? this.settings.environment?.root.settings.workspace) !== undefined,
       lockTimeoutMs: options.lockTimeoutMs ?? 0,
       signal: call.signal,
       ...installListeners(call.emit),

@@ -3,9 +3,8 @@ import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform
 import { formatValue } from "@landform/hcl";
 import type { ProjectOptions, VariableOption } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
-import { readOutputs } from "../link/load-root.js";
-import { missingOutputAdvice, secretNames } from "../link/upstream.js";
-import type { Outputs } from "../loaded-root.js";
+import { readOutputs, type StoredOutputs } from "../link/load-root.js";
+import { missingOutputAdvice, missingWorkspaceNote, secretNames } from "../link/upstream.js";
 import { openProjectForState } from "../moves/read-state.js";
 import { openRootsNamed } from "../open-roots.js";
 import type { RootsOptions } from "../roots-options.js";
@@ -41,14 +40,14 @@ export async function environmentInputs(
   };
   const opened = await openRootsNamed({ ...options, offline: true }, name);
   diags.addAll(onlyErrors(opened.diagnostics));
-  const read = new Map<string, Outputs | undefined>();
+  const read = new Map<string, StoredOutputs | undefined>();
   const values = new Map<string, Value>();
   const links: RootLink[] = [];
   for (const { variable, root: source, output } of opened.value.roots.get(name)?.settings.inputs ?? []) {
     if (!read.has(source)) read.set(source, await storedOutputs(source, options, diags));
-    const outputs = read.get(source);
+    const { value: outputs, missingWorkspace } = read.get(source) ?? {};
     const value = outputs?.get(output)?.value;
-    const detail = `var.${variable} of ${name} needs the output "${output}" of ${source}, whose state does not have it. ${missingOutputAdvice(root.settings, source)}`;
+    const detail = `var.${variable} of ${name} needs the output "${output}" of ${source}, whose state does not have it. ${missingOutputAdvice(root.settings, source)}${missingWorkspaceNote(missingWorkspace)}`;
     if (outputs !== undefined && value === undefined && !mayBeMissing) diags.add(rootError("Missing output", detail));
     if (outputs === undefined || value === undefined) continue;
     values.set(variable, withoutMarksDeep(value).value);
@@ -63,7 +62,11 @@ export async function environmentInputs(
   return { value: { variables: [file], project }, diagnostics: diags.items };
 }
 
-async function storedOutputs(name: string, options: RootsOptions, diags: DiagnosticList): Promise<Outputs | undefined> {
+async function storedOutputs(
+  name: string,
+  options: RootsOptions,
+  diags: DiagnosticList,
+): Promise<StoredOutputs | undefined> {
   const report = (found: readonly Diagnostic[]): void =>
     diags.addAll(onlyErrors(found).map((each) => ({ ...each, note: `This is about the root ${name}.` })));
   const opened = await openRootsNamed(options, name);
@@ -73,7 +76,7 @@ async function storedOutputs(name: string, options: RootsOptions, diags: Diagnos
   report(diagnostics);
   const stored = project && (await readOutputs({ name, project }, { report() {} }));
   report(stored?.diagnostics ?? []);
-  return stored?.value;
+  return stored;
 }
 
 function onlyErrors(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {

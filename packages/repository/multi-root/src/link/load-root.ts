@@ -5,11 +5,12 @@ import {
   concealedOutputs,
   concealIfRecordIsLost,
   findReceivedSecrets,
-  hasRemoteWorkspaces,
   openProject,
   StateSession,
   schemasForCopies,
   withBackend,
+  withoutCreatingWorkspace,
+  workspacesIfMissing,
 } from "@landform/project";
 import type { ModuleFetcher } from "@landform/repository/picture";
 import { sketchRoot } from "@landform/repository/picture";
@@ -21,7 +22,7 @@ import { projectWithUnitErrors } from "../root-unit.js";
 import type { RootLink } from "../roots-plan.js";
 import { withCrossRootSecretsMasked } from "../secrets/other-states.js";
 
-type NamedProject = Pick<LoadedRoot, "name" | "project"> & Partial<Pick<Root, "settings">>;
+type NamedProject = Pick<LoadedRoot, "name" | "project">;
 
 /** Why roots are loaded: to run them, or only for their dependency graph, which needs no `init`. */
 export type Purpose = "run" | "graph";
@@ -81,20 +82,18 @@ async function loadWithoutInit(
 }
 
 /**
- * Read a root's stored outputs, without a lock. An output is concealed if it derives from a secret in `links`, or if
+ * Read a root's stored outputs, without a lock and without creating its workspace. An output is concealed if it derives from a secret in `links`, or if
  * the stored marks say so. `findsCopies` also loads schemas, to conceal copies of secrets. In read-only mode, it reads
  * the states that this one reads as well.
  */
 export async function readOutputs(
-  { name, project, settings }: NamedProject,
+  { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
   links: readonly RootLink[] = [],
   { findsCopies = false } = {},
 ): Promise<StoredOutputs> {
   const linked = withCrossRootSecretsMasked(project, [...links]);
-  // Reading must not create the workspace of a stage. A server refuses to read one that is missing.
-  const isReadOnly = settings?.isStage && !hasRemoteWorkspaces(project);
-  const reader = isReadOnly ? { ...linked, backendAccess: { ...linked.backendAccess, readOnly: true } } : linked;
+  const reader = withoutCreatingWorkspace(linked);
   const { value: session, diagnostics } = await StateSession.open(reader, {
     onNotice: (warning) => run.report(name, [warning]),
   });
@@ -107,9 +106,18 @@ export async function readOutputs(
   const schemas = findsCopies ? await schemasForCopies(linked, state) : undefined;
   const outputs = hasErrors(found) ? undefined : concealedOutputs(state, linked, schemas);
   const value = outputs && findsCopies ? concealIfRecordIsLost(outputs, linked) : outputs;
-  return { value, hasResources: state.resources.size > 0, diagnostics: [...found, ...(await session.close())] };
+  const all = [...found, ...(await session.close())];
+  const isMissing = !session.manager.exists && (await workspacesIfMissing(reader)) !== undefined;
+  return {
+    value,
+    hasResources: state.resources.size > 0,
+    ...(isMissing && { missingWorkspace: project.workspace }),
+    diagnostics: all,
+  };
 }
 
 export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
   readonly hasResources?: boolean;
+  /** The name of the root's workspace, if there are no outputs because it does not exist. */
+  readonly missingWorkspace?: string;
 }

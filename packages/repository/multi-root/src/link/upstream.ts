@@ -1,5 +1,6 @@
 import { dynamicNull, dynamicUnknown, typeToJson, type Value } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { shellWord } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { isApplyable } from "@landform/plan";
 import type { ProjectPlan } from "@landform/project";
@@ -22,6 +23,10 @@ export interface DependencyOutputs {
   readonly nullOutputs: readonly { readonly name: string; readonly type: unknown }[];
   /** The state could not be read, so nothing is known about its outputs. */
   readonly isUnread?: boolean;
+  /** The name of the root's workspace, if there are no outputs because it does not exist. */
+  readonly missingWorkspace?: string | undefined;
+  /** The root was planned in a workspace that only its apply will create, so there is no state to read yet. */
+  readonly isOnlyPlanned?: boolean;
 }
 
 export const unreadOutputs: DependencyOutputs = { ...dependencyOutputsFromState(new Map()), isUnread: true };
@@ -113,7 +118,8 @@ export function inputsWithDependencyOutputs(
     const value = upstreams.get(root)?.outputs.get(output)?.value ?? absent;
     const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it.`;
     const advice = missingOutputAdvice(settings, root, ", or add -with-dependencies");
-    if (value === undefined) diags.add(rootError("Missing output", `${detail} ${advice}`));
+    const note = missingWorkspaceNote(upstreams.get(root)?.missingWorkspace);
+    if (value === undefined) diags.add(rootError("Missing output", `${detail} ${advice}${note}`));
     else values.set(variable, { value, source: "caller" });
   }
   return values;
@@ -124,4 +130,10 @@ export function missingOutputAdvice({ isStage, instance }: RootSettings, source:
   if (!isStage) return `Apply ${source} first${alternative}.`;
   if (source.endsWith(`@${instance}`)) return `Apply ${source} first.`;
   return `${source} is shared, so do not deploy this branch there. Merge the change that adds the output, and wait until it is deployed. Or give each stage its own copy of that root, with on_demand in ${rootsFileName}.`;
+}
+
+/** A paragraph for the error about another root's missing outputs. Empty if that root's workspace exists. */
+export function missingWorkspaceNote(workspace: string | undefined): string {
+  if (workspace === undefined) return "";
+  return `\n\nIts workspace ${quoted(workspace)} does not exist. Check the name, or create it there with "workspace new ${shellWord(workspace)}".`;
 }

@@ -70,6 +70,7 @@ function initSelectedRoots(
       ...(!onlyIfNeeded && { partialProgramsFor: "init" }),
       ...(changedBackend && { changedBackend }),
       backendConfig,
+      allowsNewWorkspace: root.settings.workspace !== undefined || root.former !== undefined,
       lockTimeoutMs: run.lockTimeoutMs,
       onLockWait: (holder) => run.onWaitForLock?.(root.name, holder),
       signal: run.signal,
@@ -141,7 +142,7 @@ export function outputsOfRoots(
       const backend = await backendOfRoot(project, backendConfig);
       if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics, sources };
       const search = { findsCopies: findsCopies || isReadOnlyMode(project.env) };
-      return { ...(await readOutputs({ name, project, settings: root.settings }, run, unit?.links, search)), sources };
+      return { ...(await readOutputs({ name, project }, run, unit?.links, search)), sources };
     }),
   );
 }

@@ -82,6 +82,6 @@ export function createRemoteStateHook(
       ...secretOutputsField(upstream),
       ...(nullOutputs.length > 0 && { nullOutputs }),
     });
-    return upstream.isChanging ? reader.result(config, upstream.outputs) : undefined;
+    return upstream.isChanging || upstream.isOnlyPlanned ? reader.result(config, upstream.outputs) : undefined;
   };
 }

@@ -92,8 +92,8 @@ export class UpstreamRoots {
     const links = crossRootLinksFromConfiguration(root, await this.#dependencyOutputs(root, offers));
     const reading = this.#stored.get(root.name) ?? readOutputs(root, this.#run, links);
     this.#stored.set(root.name, reading);
-    const { value, diagnostics } = await reading;
-    const offer = { value: value && dependencyOutputsFromState(value), diagnostics };
+    const { value, missingWorkspace, diagnostics } = await reading;
+    const offer = { value: value && { ...dependencyOutputsFromState(value), missingWorkspace }, diagnostics };
     offers.set(root.name, offer);
     return offer;
   }

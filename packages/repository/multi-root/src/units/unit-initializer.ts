@@ -3,7 +3,15 @@ import path from "node:path";
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, type DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { commandFor } from "@landform/dialect";
-import { type InitOptions, initProject, needsInit, openProject, type Project, settingsInUse } from "@landform/project";
+import {
+  type InitOptions,
+  initProject,
+  needsInit,
+  openProject,
+  type Project,
+  settingsInUse,
+  wasWorkspaceRefused,
+} from "@landform/project";
 import { rootError } from "@landform/repository/roots";
 import { unitOptions } from "@landform/repository/units";
 import { withSlashes } from "@landform/system";
@@ -18,9 +26,9 @@ import { saveLockFile } from "./working-copy.js";
 
 /**
  * When to run `init`. `"backend"`: only if the backend is not set up. `"all"`: also if a module or a provider is
- * missing. Options: always, because the user has asked for `init` with these options.
+ * missing. `"dependency"`: like `"backend"`, for a unit whose outputs another one reads. Options: always, because the user has asked for `init` with these options.
  */
-export type InitRequest = "backend" | "all" | Partial<InitOptions>;
+export type InitRequest = "backend" | "dependency" | "all" | Partial<InitOptions>;
 
 /** Runs `init` in working copies, automatically or on request. */
 export class UnitInitializer {
@@ -82,7 +90,9 @@ export class UnitInitializer {
     if (diags.hasErrors) return opened;
     const variables = [...(options.variables ?? []), ...extra.variables];
     const all = { ...options, env: context.env, variables, ...extra.run, ...extra.init, ...explicit, backendConfig };
-    const result = await this.#runInit(context, all);
+    // Terragrunt would run no `init` that is not needed, so that one must not refuse a new workspace.
+    const workspaceRules = { allowsNewWorkspace: !isNeeded, isForReader: request === "dependency" };
+    const result = await this.#runInit(context, { ...all, ...workspaceRules });
     // An automatic `init` reports no warnings, because the command that follows reports them too.
     diags.addAll(explicit ? result.diagnostics : result.diagnostics.filter(({ severity }) => severity === "error"));
     if (!diags.hasErrors) {
@@ -97,7 +107,7 @@ export class UnitInitializer {
   async #isInitNeeded(prepared: PreparedUnit, project: Project, request: InitRequest): Promise<boolean> {
     if (typeof request === "object" || this.#areInitHooksDue(prepared, project)) return true;
     if (request === "all") return needsInit(project);
-    return hasErrors((await settingsInUse(project)).diagnostics);
+    return wasWorkspaceRefused(project) || hasErrors((await settingsInUse(project)).diagnostics);
   }
 
   /**

@@ -9,17 +9,12 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import {
-  type Diagnostic,
-  DiagnosticList,
-  hasErrors,
-  type SourceRange,
-  type WithDiagnostics,
-} from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, type SourceRange } from "@landform/diagnostics";
 import { openProject } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
 import { membersOf, type OutputsOf, type Unit, type UnitReader } from "@landform/terragrunt";
-import { readOutputs } from "../link/load-root.js";
+import { readOutputs, type StoredOutputs } from "../link/load-root.js";
+import { missingWorkspaceNote } from "../link/upstream.js";
 import type { Outputs } from "../loaded-root.js";
 import type { RootLink } from "../roots-plan.js";
 import { withCurrentWorkspace } from "./prepared-unit.js";
@@ -49,7 +44,7 @@ const missingOutput = withMark(dynamicUnknown, "missing");
 /** Evaluates units with the outputs of their dependencies. It reads each dependency's state once. */
 export class UnitOutputs {
   readonly #runner: UnitRunner;
-  readonly #stored = new Map<string, Promise<WithDiagnostics<Outputs | undefined>>>();
+  readonly #stored = new Map<string, Promise<StoredOutputs>>();
 
   /** The units whose outputs each unit is waiting for, to find cycles. */
   readonly #waits = new Map<string, Set<string>>();
@@ -76,7 +71,7 @@ export class UnitOutputs {
       const current = sources.current?.(other);
       hasUnknownOutputs ||= current !== undefined && !isWhollyKnown(outputsValue(current));
       if (current !== undefined) return withoutMocks(outputsValue(current));
-      const { value, diagnostics } = await this.#storedOutputs(other, file);
+      const { value, missingWorkspace, diagnostics } = await this.#storedOutputs(other, file);
       found.addAll(diagnostics);
       if (value === undefined) {
         found.add(rootError("Failed to read a dependency", `The outputs of ${name} cannot be read.`, range));
@@ -89,8 +84,8 @@ export class UnitOutputs {
         found.add(mocksWarning(detail, range));
         return filled;
       }
-      if (value.size > 0 || isInStack) return withoutMocks(stored);
-      const detail = `${name} has no outputs in its state${mocks ? ", and mock_outputs are never applied or saved in a plan" : ""}. Apply it first, or run both units with -all.`;
+      if (value.size > 0 || (isInStack && (mocks || missingWorkspace === undefined))) return withoutMocks(stored);
+      const detail = `${name} has no outputs in its state${mocks ? ", and mock_outputs are never applied or saved in a plan" : ""}. Apply it first, or run both units with -all.${missingWorkspaceNote(missingWorkspace)}`;
       missing.push(rootError("Dependency has no outputs", detail, range));
       return missingOutput;
     };
@@ -137,7 +132,7 @@ export class UnitOutputs {
   }
 
   /** The outputs in the state of the unit `file`, which the unit `dependent` asks for. */
-  #storedOutputs(file: string, dependent: string): Promise<WithDiagnostics<Outputs | undefined>> {
+  #storedOutputs(file: string, dependent: string): Promise<StoredOutputs> {
     this.#waits.set(dependent, (this.#waits.get(dependent) ?? new Set<string>()).add(file));
     const reached = new Set([file]);
     for (const each of reached) for (const next of this.#waits.get(each) ?? []) reached.add(next);
@@ -150,11 +145,11 @@ export class UnitOutputs {
     return reading;
   }
 
-  async #readState(file: string): Promise<WithDiagnostics<Outputs | undefined>> {
+  async #readState(file: string): Promise<StoredOutputs> {
     const diags = new DiagnosticList();
     const unit = await this.resolveSettings(file, diags);
     const prepared = unit?.settings && (await this.#runner.prepare(unit, unit.settings, "output", diags));
-    let project = prepared && (await this.#runner.initialize(prepared, "backend", diags)).value;
+    let project = prepared && (await this.#runner.initialize(prepared, "dependency", diags)).value;
     // Without remote_state, Terragrunt runs the whole `output` command, whose hooks may select the workspace.
     if (prepared && !diags.hasErrors && !prepared.settings.backend && hasHooks(prepared.settings, "before", "output")) {
       diags.addAll(await runBeforeHooks(prepared, "output"));
@@ -163,13 +158,13 @@ export class UnitOutputs {
     if (project && !diags.hasErrors) diags.addAll(project.rootErrors);
     if (project === undefined || diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const links = await this.linksForStoredSecrets(file);
-    const { value, diagnostics } = await readOutputs(
+    const { value, diagnostics, ...stored } = await readOutputs(
       { name: file, project },
       { report: (_, found) => diags.addAll(found) },
       links,
     );
     diags.addAll(diagnostics);
-    return { value: hasErrors(diagnostics) ? undefined : value, diagnostics: diags.items };
+    return { ...stored, value: hasErrors(diagnostics) ? undefined : value, diagnostics: diags.items };
   }
 
   /**

@@ -9,6 +9,11 @@ import {
 } from "@landform/installer";
 import type { LockOptions } from "@landform/state";
 import { stateStoreProvider } from "../backend/backend-block.js";
+import {
+  checkSelectedWorkspace,
+  forgetRefusedWorkspaces,
+  withoutCreatingWorkspace,
+} from "../backend/missing-workspace.js";
 import { operationCanceled } from "../cancellation.js";
 import { initBackend } from "../migration/init-backend.js";
 import type { MigrationAnswer } from "../migration/migrate-states.js";
@@ -21,7 +26,6 @@ import { StateSession } from "../state/state-session.js";
 import { defaultTestDirectory } from "../test-runner/test-project.js";
 import { type InitProvidersOptions, initProviders, type ProviderEvent } from "./init-providers.js";
 import { installProjectModules } from "./install-project-modules.js";
-import { missingWorkspaceWarnings } from "./missing-workspace.js";
 import { openModuleInstaller } from "./open-module-installer.js";
 import { settleWorkspace } from "./settle-workspace.js";
 
@@ -35,8 +39,10 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
    * default a change is an error.
    */
   readonly changedBackend?: "copyStates" | "forget";
-  /** Warn if `TF_WORKSPACE` names a workspace that the backend lacks, before it is created. */
-  readonly warnsOfNewWorkspace?: boolean;
+  /** Create the workspace if it is missing, even beside others. Set it for one that the roots file declares. */
+  readonly allowsNewWorkspace?: boolean;
+  /** Another root only wants to read the state. A missing workspace is then not created, and the reader reports it. */
+  readonly isForReader?: boolean;
   /** How long to wait for state locks during a migration. */
   readonly lockTimeoutMs?: number;
   readonly onLockWait?: LockOptions["onWait"];
@@ -88,7 +94,11 @@ async function initialize(options: InitOptions): Promise<WithDiagnostics<Project
   const chooseWorkspace: Step = async () => {
     const { value: workspace, diagnostics: found } = await settleWorkspace(project);
     project = { ...project, workspace };
-    return options.warnsOfNewWorkspace ? [...found, ...(await missingWorkspaceWarnings(project))] : found;
+    const refusal = options.allowsNewWorkspace
+      ? forgetRefusedWorkspaces(project)
+      : await checkSelectedWorkspace(project);
+    // The refusal is recorded all the same, so that this `init` does not let the root's own commands create the workspace.
+    return options.isForReader ? found : [...found, ...refusal];
   };
   for (const step of [recordModules, prepareEncryption, setUpBackend, chooseWorkspace, installProvidersOf]) {
     problems.push(...(options.signal?.aborted ? [operationCanceled] : await step(project, options, installer)));
@@ -143,7 +153,8 @@ const setUpBackend: Step = async (project, { backendConfig = [], changedBackend,
 };
 
 const installProvidersOf: Step = async (project, options) => {
-  const { value: session, diagnostics: unread } = await StateSession.open(project, {});
+  const reader = options.isForReader ? withoutCreatingWorkspace(project) : project;
+  const { value: session, diagnostics: unread } = await StateSession.open(reader, {});
   if (session === undefined || hasErrors(unread)) return unread;
   const { state } = session.manager;
   await session.close();

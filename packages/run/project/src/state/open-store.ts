@@ -6,6 +6,7 @@ import type { StateStore } from "@landform/state";
 import { isStream } from "@landform/system";
 import { backendBlock } from "../backend/backend-block.js";
 import { backendDigest } from "../backend/backend-digest.js";
+import { refusedWorkspaceErrors } from "../backend/missing-workspace.js";
 import { createBackend, defaultSettings, settingsInUse } from "../backend/open-backend.js";
 import type { BackendSettings } from "../backend/record-of-release.js";
 import type { Project } from "../project.js";
@@ -42,6 +43,8 @@ export async function openStore(
   if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
   const { value: backend, diagnostics } = await createBackend(settings.value, project, options.local);
   if (backend === undefined) return { value: undefined, diagnostics };
+  const refusal = isDetached || project.backendAccess.readOnly ? [] : await refusedWorkspaceErrors(project);
+  if (refusal.length > 0) return { value: undefined, diagnostics: refusal };
   const workspace = isDetached ? defaultWorkspace : project.workspace;
   const store = await backend.open(workspace);
   if (store.value === undefined) return { value: undefined, diagnostics: [...diagnostics, ...store.diagnostics] };

@@ -141,15 +141,8 @@ class PgBackend implements Backend {
     if (workspace === defaultWorkspace) return { value: store, diagnostics: [] };
     const { value: names, diagnostics } = await this.workspaces();
     if (diagnostics.length > 0) return { value: undefined, diagnostics };
-    if (names.includes(workspace) || (await this.#staysMissing())) return { value: store, diagnostics: [] };
+    if (names.includes(workspace)) return { value: store, diagnostics: [] };
     return makeWorkspace(store, this.#context);
-  }
-
-  /** Terraform's readers create a missing workspace, and fail if they may not. So only those who may see an empty state. */
-  async #staysMissing(): Promise<boolean> {
-    if (this.#context.readOnly !== true) return false;
-    const rows = await this.#connection.query("SELECT 1 WHERE has_table_privilege($1, 'INSERT')", [this.#table]);
-    return isPgProblem(rows) || rows.length === 0;
   }
 
   async deleteWorkspace(workspace: string): Promise<readonly Diagnostic[]> {

@@ -63,12 +63,13 @@ export class TfeBackend implements Backend {
     const workspace = await this.#organization.findWorkspace(name);
     if (isTfeError(workspace)) return failed(`Failed to retrieve workspace ${name}: ${workspace.message}`);
     if (workspace === undefined && isReadOnlyMode(env)) {
-      const advice = "It does not exist yet, or the token may not read it.";
+      const advice =
+        'It does not exist yet, or the token may not read it. Outside this mode, "workspace new" or init creates it.';
       return { value: undefined, diagnostics: [readOnlyRefusal(`create the workspace ${name}`, advice)] };
     }
     if (workspace === undefined && readOnly)
       return failed(
-        `Workspace ${name} does not exist, or the token may not read it. For a run on the server, its state must be shared with the run's workspace.`,
+        `Workspace ${name} does not exist, or the token may not read it. For a run on the server, its state must be shared with the run's workspace. To create it, run "workspace new" or init in its own configuration.`,
       );
     if (workspace === undefined) return this.#create(name);
     const error = readOnly ? undefined : await this.#organization.addMissingTags(workspace);

@@ -11,7 +11,6 @@ import { type ComparedEnvironment, type Obstacle, obstacle } from "../comparison
 import { borrowedSyntaxObstacle, withFeatureHint } from "./borrowed-syntax.js";
 import { type Environment, inWorkspace, type OpenedRoot, type Session } from "./environment.js";
 import { trustInCopy } from "./find-tools.js";
-import { refusingMissingWorkspaces } from "./missing-workspaces.js";
 import { initWithTool, type OtherPlan, planWithTool, type ToolRun, terragruntEnvironment } from "./other-tool.js";
 import { type OwnPlan, planWithLandform } from "./own-plan.js";
 import { readsOtherStates } from "./reads-other-states.js";
@@ -89,7 +88,6 @@ export async function startPlanners(
   const show = opened.hasShowArguments
     ? { file: engine.file, directory: isInUnit ? directory : project.directory }
     : undefined;
-  const prepare = async (each: Project) => ({ project: refusingMissingWorkspaces(each) });
   const round = async () => withOwnBackend(await opened.round(environment, dialect), project);
   return {
     kind: "planners",
@@ -100,7 +98,7 @@ export async function startPlanners(
     },
     order: (await readsOtherStates(opened)) ? "oursFirst" : root.unit ? "theirsFirst" : "together",
     theirs: () => opened.prepare("plan").then(() => planWithTool({ ...run, show })),
-    ours: () => planWithLandform({ project: round, options: request, prepare }, session),
+    ours: () => planWithLandform({ project: round, options: request }, session),
   };
 }
 
