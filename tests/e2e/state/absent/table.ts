@@ -234,6 +234,32 @@ function stateMember(member: string, listing: (name: string) => object, damaged:
   };
 }
 
+const marks = "s3:app.landform.marks";
+const password = "vq7plx29tmzr4kd8";
+const client = (url: string) => `resource "terraform_data" "client" { input = "${url}" }\n`;
+const hidingOldValue = (damage: Cell["damage"]) =>
+  goesOn(damage, new RegExp(`^(?!.*${password}).*1 to change`), "the plan hides the old value");
+const marksRecord: Row = {
+  name: "the record of marks",
+  place: marks,
+  async prepare(world) {
+    const outputs = { password: { value: password, type: "string", sensitive: true } };
+    const files = {
+      "s3:network": state({ resources: [], outputs }),
+      "main.tf": s3("app") + remoteState('"default"'),
+      "client.tf": client("app:${data.terraform_remote_state.network.outputs.password}@db"),
+    };
+    await having(files, "init", apply)(world);
+    world.write({ "client.tf": client("app@db") });
+  },
+  command: "plan",
+  missing: hidingOldValue(removing(marks)),
+  denied: hidingOldValue(denying(marks)),
+  truncated: hidingOldValue(truncating(marks)),
+  stale: hidingOldValue(editing("s3:app", /"serial": ?\d+/, '"serial":99')),
+  later: hidingOldValue(raisingVersion(marks)),
+};
+
 const lock = "s3:app.tflock";
 const lockOf = (more = {}) =>
   JSON.stringify({ ID: "x", Operation: "OperationTypeApply", Info: "", Created: new Date(), ...more });
@@ -403,6 +429,7 @@ export const table: readonly Row[] = [
     (name) => ({ version: 1, objects: { [begun(name).address]: [{ kind: "unknownCreate", action: "create" }] } }),
     { version: 1 },
   ),
+  marksRecord,
   stateLock,
   lockHeartbeat,
   dependencyLockFile,

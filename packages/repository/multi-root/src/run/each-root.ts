@@ -71,6 +71,8 @@ function initSelectedRoots(
       ...(changedBackend && { changedBackend }),
       backendConfig,
       allowsNewWorkspace: root.settings.workspace !== undefined || root.former !== undefined,
+      // An automatic `init` also reaches roots that are only read. The plan of any other creates its workspace.
+      isForReader: onlyIfNeeded && root.settings.workspace !== undefined,
       lockTimeoutMs: run.lockTimeoutMs,
       onLockWait: (holder) => run.onWaitForLock?.(root.name, holder),
       signal: run.signal,
