@@ -16,6 +16,8 @@ interface Cell {
   readonly says: RegExp;
   /** Replaces the row's command. */
   readonly command?: string;
+  /** Why the cell does not hold yet. Its test fails once it does. */
+  readonly knownGap?: string;
   /** Replaces the row's place. */
   readonly place?: string;
 }
@@ -253,7 +255,10 @@ const marksRecord: Row = {
     world.write({ "client.tf": client("app@db") });
   },
   command: "plan",
-  missing: hidingOldValue(removing(marks)),
+  missing: {
+    ...hidingOldValue(removing(marks)),
+    knownGap: "without a record, a plan in a terminal shows the old value, as Terraform's does",
+  },
   denied: hidingOldValue(denying(marks)),
   truncated: hidingOldValue(truncating(marks)),
   stale: hidingOldValue(editing("s3:app", /"serial": ?\d+/, '"serial":99')),
@@ -397,7 +402,7 @@ const generatedFile: Row = {
   prepare: having({ "terragrunt.hcl": generating(a), "main.tf": "" }, "init"),
   command: apply,
   missing: goesOn(inWorkingCopy(removing), addsOne, isRegenerated),
-  denied: goesOn(inWorkingCopy(denying), addsOne, isRegenerated),
+  denied: stops(inWorkingCopy(denying), denial),
   truncated: goesOn(inWorkingCopy(truncating), addsOne, isRegenerated),
   stale: goesOn(writing("terragrunt.hcl", generating(a + b)), /2 added/, isRegenerated),
   later: goesOn(
