@@ -23,7 +23,9 @@ export const advisedRule = ({ output }) => /lifecycle ".*" \{.*\}/.exec(output)?
 /** The addresses that an apply refuses to create, because a killed run may have created them. */
 export function possiblyCreated({ output }) {
   const [, detail = ""] = output.replace(/^\[\.\] ?/gm, "").split("Error: Objects may already exist");
-  const addresses = detail.match(/(?:module\.\w+\.)?(?:cloud|inner)_\w+\.\w+(?:\[[^\]]+\])?/g) ?? [];
+  // What follows the list, such as the JSON of a saved plan, names other objects too.
+  const [list] = detail.split("Nothing was changed");
+  const addresses = list.match(/(?:module\.\w+\.)?(?:cloud|inner)_\w+\.\w+(?:\[[^\]]+\])?/g) ?? [];
   return [...new Set(addresses.map((address) => address.replaceAll("\\", "")))];
 }
 
