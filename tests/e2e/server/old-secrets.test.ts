@@ -86,6 +86,29 @@ describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`,
     expect(new Set((await page(workspace, "resources")).match(/Passed-1x|zone-17b/g))).toEqual(new Set(["zone-17b"]));
   });
 
+  it("keeps the record of marks through a client's edit and a restore, and not through a push", async () => {
+    const workspace = await server.workspace();
+    await addSecret(`/workspaces/${workspace.id}/vars`, "password", "Passed-1x");
+    await server.apply(
+      workspace,
+      `variable "password" {}
+      resource "terraform_data" "db" { input = var.password }
+      resource "terraform_data" "client" { input = { key = strrev(terraform_data.db.output), zone = "zone-17b" } }`,
+    );
+    const applied = await server.api("GET", `/workspaces/${workspace.id}/current-state-version`);
+    const { text } = await server.send("GET", applied.attributes["hosted-state-download-url"]);
+    const upload = (edited: string) => storeState(server, workspace, { ...JSON.parse(edited), serial: ++serial });
+    const shown = async () => [...new Set((await page(workspace, "resources")).match(/x1-dessaP|zone-\d+b/g))];
+
+    await upload(text.replace('"client"', '"moved"'));
+    expect(await shown()).toEqual(["zone-17b"]);
+    await upload(text.replaceAll("zone-17b", "zone-18b"));
+    expect(await shown()).toEqual([]);
+    const rollback = resource({}, { "rollback-state-version": applied.id });
+    await server.api("PATCH", `/workspaces/${workspace.id}/state-versions`, rollback);
+    expect(await shown()).toEqual(["zone-17b"]);
+  });
+
   it("takes an encrypted state to hold old inputs, and no credentials of the environment", async () => {
     const workspace = await server.workspace();
     const variables = `/workspaces/${workspace.id}/vars`;
