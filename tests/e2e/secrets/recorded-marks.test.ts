@@ -92,6 +92,15 @@ it("keeps the places that a targeted apply or a refresh has not evaluated", asyn
   await shows("show", ["size-1"]);
 });
 
+it.each([true, false])("records an update that turns out needless (with a record: %s)", async (hasRecord) => {
+  const source = holder + client("app");
+  const { shows, edit, dropRecord } = await applied(source);
+  if (!hasRecord) dropRecord();
+  edit(source.replace("host-1", "host-2"));
+  for (const line of ["plan -out=saved", "apply saved"]) await shows(line, []);
+  await shows("show", ["host-2", "size-1"]);
+});
+
 it("records an argument whose changes are ignored, in a state of another tool", async () => {
   const source = holder + client("app", "lifecycle { ignore_changes = [input] }");
   const { shows, dropRecord } = await applied(source);
