@@ -15,7 +15,7 @@ export async function playApplies({ directory, block, tools, seed, count }) {
   const env = { PATH: process.env.PATH, HOME: directory };
   const git = (line) => execFileSync("git", line.split(" "), { cwd: directory, env, encoding: "utf8" }).trim();
   const commit = () => {
-    git("add main.tf");
+    git("add main.tf landform.hcl");
     git("-c user.name=t -c user.email=t@example.com commit --quiet --allow-empty --message=edit");
     return git("rev-parse HEAD");
   };
