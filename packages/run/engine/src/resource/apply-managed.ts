@@ -1,4 +1,4 @@
-import { isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
+import { concealedPaths, isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { isStepProblem, type StepProblem } from "@landform/hcl";
@@ -61,7 +61,10 @@ export async function applyManaged(
   if (block.guard && !(await isAllowed(block.guard, { kind: "change", address }, final.plan.change.after, diags)))
     return { effects };
   if (task.beforeChange !== undefined && !(await task.beforeChange(final.plan.change.after))) return { effects };
-  if (final.plan.change.action === "no-op") return checked(instance, final.plan.change.after, effects, diags);
+  if (final.plan.change.action === "no-op") {
+    keepConcealed(instance, task, final.plan.change.after, effects);
+    return checked(instance, final.plan.change.after, effects, diags);
+  }
   const changed = await change(instance, task, prior.object, final, effects, diags);
   if (changed === undefined) return { effects };
   const { object, failed } = changed;
@@ -73,6 +76,24 @@ export async function applyManaged(
   // What is there after a failure is checked too, but nothing may be made from it.
   const findings = await checked(instance, there, effects, diags);
   return failed ? { effects } : findings;
+}
+
+/** The plan's value was unknown, so only `value` says where the object has secrets. The record of marks needs that. */
+function keepConcealed(
+  { address, block }: ConfiguredInstance,
+  { stored }: ApplyTask,
+  value: Value,
+  effects: Effect[],
+): void {
+  const concealed = concealedPaths(value);
+  if (stored === undefined || concealed.length === 0) return;
+  effects.push({
+    kind: "unchangedObject",
+    in: "working",
+    address,
+    ...managerOf(block),
+    object: { ...stored, concealed },
+  });
 }
 
 /** Only emits events: the object entered the state during the plan. */

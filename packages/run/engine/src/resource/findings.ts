@@ -62,6 +62,8 @@ export type Effect =
   | { readonly kind: "unread" }
   | { readonly kind: "outputChange"; readonly change: OutputChange }
   | ({ readonly kind: "object" } & ObjectChange)
+  /** An apply has found that an object can stay as it is. `object` is the stored one, with its concealed places. */
+  | ({ readonly kind: "unchangedObject" } & ObjectChange)
   | ({ readonly kind: "undestroyable" } & UndestroyableObject)
   /** Follows the effects of a provider call that changes an object. */
   | { readonly kind: "journalEnd"; readonly operation: ProviderOperation }

@@ -93,7 +93,8 @@ async function guardOutput(evaluated: Findings | Promise<Findings>, guard: Apply
 export function recordApplyEffect(effect: Effect, run: ApplyRun): void {
   if (recordValue(effect, run)) return;
   switch (effect.kind) {
-    case "object": {
+    case "object":
+    case "unchangedObject": {
       const { address, object, provider, providerKey, deposedKey } = effect;
       if (object === undefined) run.working.removeObject(address, deposedKey);
       else
