@@ -38,6 +38,8 @@ const unsteady = [
   /\b[a-z]+-[A-Za-z\d]{16}\b(?<!s\d+-\w{16})/,
   /\d{4}-\d\d-\d\d[ T]\d\d:\d\d(?::[\d.]+)?/,
   /(?<=after |Plan: |Apply: )\d+m?s|(?<=serial )\d+/,
+  // The end of the temporary directory, in a path that a summary has shortened.
+  /…[\w/-]*(?=\/files\/)/,
 ];
 const unsteadyPattern = new RegExp(unsteady.map(({ source }) => source).join("|"), "g");
 
