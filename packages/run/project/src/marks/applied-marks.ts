@@ -84,18 +84,12 @@ function objectPlaces(
   const planned = new Map(
     plan.changes.flatMap((each) => (each.deposedKey ? [] : [[formatAbsResourceInstance(each.address), each]])),
   );
-  const priorJson = new Map(
-    instancesOf(plan.priorState).map(({ address, current }) => [objectDigest(address), current?.attributesJson]),
-  );
   const objects = instancesOf(state).flatMap(({ address, current, deposed }) => {
     const { change, previousAddress = address } = planned.get(formatAbsResourceInstance(address)) ?? {};
     // An unchanged object still carries the marks that were read with the state. Use only the plan's, so that
     // `nonsensitive` can remove a mark.
     const applied = change?.action === "no-op" ? [] : (current?.concealed ?? []);
-    // An apply skips a change if its unknown values turn out unchanged. Those had no marks yet, but the old ones have.
-    const isSkipped = change?.action !== "no-op" && current?.attributesJson === priorJson.get(objectDigest(address));
-    const sides = change === undefined ? [] : [change.after, ...(isSkipped ? [change.before] : [])];
-    const marked = [...applied, ...sides.flatMap((side) => concealedPaths(side))];
+    const marked = [...applied, ...(change ? concealedPaths(change.after) : [])];
     const isData = address.resource.mode === "data";
     const isEvaluated = isWhole && deposed.size === 0 && (change !== undefined || isData);
     const places = [
