@@ -1,4 +1,5 @@
-import type { DiagnosticList } from "@landform/diagnostics";
+import path from "node:path";
+import { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import type { CdktfApp, Directory, RootsDirectory } from "@landform/repository/roots";
 import type { Evaluator, FoundRoots, GeneratedDirectories, UnitEvaluator } from "@landform/repository/search";
@@ -34,6 +35,14 @@ export class RunEvaluator implements Evaluator {
     const reusesStacks = this.#options.units.reusesStacks === true || this.#apps.has(directory);
     this.#apps.add(directory);
     return synthesizeCdktfApp(directory, this.#options.env, { ...this.#options.units, reusesStacks }, diags);
+  }
+
+  async reachOfFilters(): Promise<readonly string[]> {
+    // `openUnits` reports the mistakes in stored filters.
+    const stored = await storedFiltersOf(this.#options, new DiagnosticList());
+    const filters = [...(this.#options.units.filters ?? []), ...stored];
+    if (filters.length === 0) return [];
+    return (await import("@landform/terragrunt")).reachOfFilters(filters, path.resolve(this.#options.directory));
   }
 
   async generate(

@@ -10,6 +10,7 @@ export {
   applyFilters,
   type Filterable,
   needsEvaluatedUnits,
+  reachOfFilters,
   relativePath,
   selectsStack,
 } from "./filters/apply-filters.js";

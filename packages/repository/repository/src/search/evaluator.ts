@@ -8,6 +8,8 @@ import type { CdktfApp, GeneratedStacks } from "../root-stacks.js";
 export interface Evaluator {
   /** Run the CDK for Terraform app in the absolute path `directory`. Undefined after errors. */
   readonly runApp: (directory: string, diags: DiagnosticList) => Promise<CdktfApp | undefined>;
+  /** Patterns as for `-root` that select at least what the command's Terragrunt filters do. */
+  readonly reachOfFilters: () => Promise<readonly string[]>;
   /** Generate the Terragrunt stacks among the `listed` directories. Then list the directories that may be roots. */
   readonly generate: (
     directory: RootsDirectory,

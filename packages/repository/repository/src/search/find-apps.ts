@@ -10,7 +10,7 @@ import type { Directory } from "../find/list-directories.js";
 import { isAtOrBelow } from "../find/path-patterns.js";
 import type { RootsDirectory } from "../find/roots-directory.js";
 import { matchesPatternTypedIn } from "../find/working-directory.js";
-import type { SearchRequest, StackSelection } from "./evaluator.js";
+import type { Evaluator, SearchRequest, StackSelection } from "./evaluator.js";
 
 /** The paths are absolute. */
 export interface FoundApp {
@@ -22,14 +22,20 @@ export interface FoundApp {
 }
 
 /** The apps among `directories`, each before those below it. Without a selection, only one in the base directory counts. */
-export function findApps(
+export async function findApps(
   directories: readonly Directory[],
   roots: RootsDirectory,
   { directory: start, selection }: SearchRequest,
-): readonly FoundApp[] {
+  evaluator: Evaluator,
+): Promise<readonly FoundApp[]> {
   const names = directories.flatMap(({ name, entries }) => (entries.includes("cdktf.json") ? name : []));
   if (selection === undefined)
     return names.includes(".") ? [{ ...readApp(roots.path), directory: roots.path, isNeeded: true }] : [];
+  if (names.length === 0) return [];
+  const patterns = await evaluator.reachOfFilters();
+  // Filters that only exclude do not keep `-root` within the working directory.
+  const followsLinks = selection.followsLinks === true || patterns.every((pattern) => pattern.startsWith("!"));
+  const selections = [selection, { patterns, followsLinks }];
   return names.flatMap((name) => {
     const directory = path.join(roots.path, name);
     const { stacksDirectory, hasCommand } = readApp(directory);
@@ -38,7 +44,8 @@ export function findApps(
     // Such a file only configures `cdktf get`.
     if (name !== "." && !hasCommand && !hasOutput) return [];
     if (!isNamed && isSampleDirectory(name, names)) return [];
-    const isSelectable = mayBeRoots(stacksDirectory, roots) && maySelect(selection, stacksDirectory, start);
+    const isSelectable =
+      mayBeRoots(stacksDirectory, roots) && selections.every((each) => maySelect(each, stacksDirectory, start));
     // Without any output, the names in the roots file could not be resolved.
     return { directory, stacksDirectory, isNeeded: isSelectable || (isNamed && !hasOutput) };
   });

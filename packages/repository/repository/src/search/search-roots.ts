@@ -84,7 +84,7 @@ async function searchDirectories(
   if (diags.hasErrors) return undefined;
   const existing = directory.list(diags);
   const apps: SearchedApp[] = [];
-  for (const app of diags.hasErrors ? [] : findApps(existing, directory, request))
+  for (const app of diags.hasErrors ? [] : await findApps(existing, directory, request, evaluator))
     apps.push({ ...app, result: app.isNeeded ? await evaluator.runApp(app.directory, diags) : undefined });
   if (diags.hasErrors) return undefined;
   const listed = apps.some(({ isNeeded }) => isNeeded) ? directory.list(diags) : existing;

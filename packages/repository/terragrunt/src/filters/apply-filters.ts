@@ -61,13 +61,33 @@ export function applyFilters<Item extends Filterable>(
       },
       followsEdges(filter[0]) ? items : own,
     );
-  const takesAway = (filter: Filter): boolean =>
-    filter.every(isNegated) || (filter[0].isNegated && pinsReleaseBefore(base, [1, 1]) === true);
-  const adding = filters.filter((filter) => !takesAway(filter));
+  const { adding, negations } = splitFilters(filters, base);
   const added = new Set(adding.length === 0 ? own : adding.flatMap(intersect));
-  const negations = filters.filter(takesAway).flatMap((terms) => terms.filter(isNegated));
   const taken = new Set(negations.flatMap((term) => [...named(term)]));
   return items.filter((item) => added.has(item) && !taken.has(item.name));
+}
+
+/**
+ * Patterns as for `-root` that select at least what `filters` do, whatever the items are. Only paths narrow them, and without
+ * a pattern that includes something, anything may be selected.
+ */
+export function reachOfFilters(filters: readonly Filter[], base: string): readonly string[] {
+  const { adding, negations } = splitFilters(filters, base);
+  const pathsOf = (term: FilterTerm): readonly string[] =>
+    term.target.kind === "path" && !followsEdges(term) ? [relativePath(base, term.target.pattern)] : [];
+  const included = adding.map((terms) => terms.filter((term) => !term.isNegated).flatMap(pathsOf)[0]);
+  const excluded = negations.flatMap(pathsOf).filter((pattern) => pattern.endsWith("/**"));
+  return [...(included.every((each) => each !== undefined) ? included : []), ...excluded.map((each) => `!${each}`)];
+}
+
+/** The filters that add items, and the terms that take some away again. */
+function splitFilters(filters: readonly Filter[], base: string) {
+  const takesAway = (filter: Filter): boolean =>
+    filter.every(isNegated) || (filter[0].isNegated && pinsReleaseBefore(base, [1, 1]) === true);
+  return {
+    adding: filters.filter((filter) => !takesAway(filter)),
+    negations: filters.filter(takesAway).flatMap((terms) => terms.filter(isNegated)),
+  };
 }
 
 /** Whether a stack file in `directory` is generated. As in Terragrunt, only the filters with `type=stack` decide that. */
