@@ -34,6 +34,12 @@ it.each([
   { flags: "-root=dns", runs: 0, roots: ["dns"] },
   { flags: "-root=dns", files: oldOutput, runs: 0, roots: ["dns"] },
   { flags: "-root=!infra", runs: 0, roots: ["dns"] },
+  { flags: "-filter=./dns", runs: 0, roots: ["dns"] },
+  { flags: "-filter=!./infra/**", files: oldOutput, runs: 0, roots: ["dns"] },
+  { flags: "-filter=!./infra", runs: 1, roots: ["dns", shop] },
+  { flags: "-filter=./infra/**", runs: 1, roots: [shop] },
+  { flags: "-filter=./dns -filter=shop", runs: 1, roots: ["dns", shop] },
+  { flags: "-filter=...{dns}", runs: 1, roots: ["dns"] },
   { flags: "", files: rootsFile('exclude = ["infra"]'), runs: 0, roots: ["dns"] },
   { flags: "", files: rootsFile('roots = ["dns"]'), runs: 0, roots: ["dns"] },
   { flags: "", files: rootsFile('roots = ["infra/cdktf.out/stacks/*"]'), runs: 1, roots: [shop] },
@@ -68,4 +74,12 @@ it("runs no app for a saved plan without its stacks", async () => {
   for (const command of ["plan -all -root=dns -out=saved", "apply -all saved"])
     expect(await box.run(command.split(" "))).toMatchObject({ code: 0 });
   expect(runsOf(box)).toBe(0);
+});
+
+it("compares no stacks of an earlier run", async () => {
+  const box = sandbox({ ...repository, ...oldOutput, "infra/cdktf.json": '{ "app": "exit 1" }' });
+  expect(await box.run(["compare", "-all"])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("Failed to synthesize the stacks"),
+  });
 });

@@ -180,6 +180,7 @@ async function openSelected(
     ...options,
     directory: copy.scratch.scratchPathOf(path.resolve(environment?.roots.path ?? ".")),
     named: patterns ?? [own],
+    selection: patterns && { patterns },
     onDemand: { ...onDemandIn(context), patterns: patterns ?? [own] },
     units: { ...options.units, print: dropOutput },
     project: (dialect) => ({ ...options.project(dialect), readOnlyBackend: true }),
