@@ -28,6 +28,10 @@ it("refuses each use of a string that is not UTF-8", async () => {
     'input = urldecode("%FC")',
     'input = base64gunzip("H4sIAAAAAAAA//sDALpRCWYBAAAA")',
     'count = 1\n provisioner "local-exec" { command = "echo ${data.local_file.a[count.index].content}" }',
+    'provisioner "local-exec" { command = join("", data.local_file.a[*].content) }',
+    'provisioner "local-exec" { command = lookup(data.local_file.a[0], "content") }',
+    'provisioner "local-exec" { command = join("", [for file in data.local_file.a : file.content]) }',
+    'for_each = { a = data.local_file.a[0] }\n provisioner "local-exec" { command = each.value.content }',
   ];
   const blocks = uses.map((use, index) => `resource "terraform_data" "r${index}" {\n ${use}\n}\n`);
   const command = 'data "local_command" "c" {\n command = "cat"\n arguments = ["in"]\n}\n';
@@ -55,6 +59,12 @@ it.each([
     what: "a merged object",
     bytes: latin1,
     argument: 'content_base64 = merge(data.local_file.a[0], {})["content_base64"]',
+  },
+  {
+    what: "a provisioner's other attributes",
+    bytes: latin1,
+    argument: `content_base64 = one(data.local_file.a[*].content_base64)
+      provisioner "local-exec" { command = "echo \${self.id} \${lookup(data.local_file.a[0], "id")}" }`,
   },
   {
     what: "a replacement character of its own",

@@ -1,6 +1,7 @@
+import { isUtf8 } from "node:buffer";
 import { statSync } from "node:fs";
 import path from "node:path";
-import { stringValue, type Value, withMarks } from "@landform/cty";
+import { damagedString, stringValue, type Value, withMarks } from "@landform/cty";
 import { findProgram, runProgram } from "@landform/system";
 import type { Answer, Evaluation } from "./evaluation.js";
 import { decryptedMarks } from "./noting-secrets.js";
@@ -50,7 +51,7 @@ export function decryptFile(evaluation: Evaluation, file: string): Value | Answe
     programOutputOf(evaluation, path.dirname(file), "sops", ["--decrypt", file]),
   );
   if (typeof answer !== "string") return answer;
-  const text = withMarks(stringValue(answer), decryptedMarks);
+  const text = withMarks(valueOfText(answer), decryptedMarks);
   evaluation.noteSecret(text);
   return text;
 }
@@ -70,10 +71,18 @@ async function programOutputOf(
   program: string,
   args: readonly string[],
 ): Promise<Answer> {
-  const result = await runProgram(program, args, { directory, env, signal, mayPrompt: true });
+  const chunks: Buffer[] = [];
+  const collect = (chunk: Buffer): void => void chunks.push(chunk);
+  const result = await runProgram(program, args, { directory, env, signal, mayPrompt: true, onOutput: collect });
   if (result.kind === "notStarted") return { problem: `${program} could not be started: ${result.message}` };
   if (result.failure !== undefined)
     return { problem: `${program} failed (${result.failure}): ${result.stderr.trim()}` };
   onOutput?.(result.stderr);
-  return result.stdout;
+  const output = Buffer.concat(chunks);
+  return isUtf8(output) ? output.toString() : output.toString().replace("\ufffd", "\udc80");
+}
+
+/** A lone surrogate stands for a program's bytes that are not UTF-8. Such a string is damaged, so using it fails. */
+export function valueOfText(text: string): Value {
+  return text.isWellFormed() ? stringValue(text) : damagedString(text.toWellFormed());
 }

@@ -426,6 +426,7 @@ describe("reading a unit", () => {
     ['inputs = read_terragrunt_config("terragrunt.hcl")', "1: Error in function call"],
     ['inputs = { a = get_env("MISSING") }', "1: Error in function call"],
     ['inputs = { a = run_cmd("false") }', "1: Error in function call"],
+    ['inputs = { a = try(run_cmd("printf", "\\\\374"), "") }', "1: String is not valid UTF-8"],
     ["inputs = [1]", "1: Unsuitable value"],
     ['remote_state = { backend = "s3", bucket = "b" }', "1: Unsupported argument"],
     [

@@ -23,6 +23,7 @@ import { evaluateNode } from "./evaluate.js";
 import { orReported, takeLiteral } from "./evaluate-reference.js";
 import { droppingSink, type EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
+import { refuseDamaged } from "./refuse-damaged.js";
 import type { Scope } from "./scope.js";
 import { indexStep } from "./take-step.js";
 
@@ -159,7 +160,7 @@ function takeEach(node: Splat, element: Value, scope: Scope | undefined, diags: 
     value = takeSplatStep(node, range, value, step, scope, diags);
     range = span(range, rangeOfStep(step));
   }
-  return value;
+  return refuseDamaged(value, node.owner, diags);
 }
 
 function takeSplatStep(

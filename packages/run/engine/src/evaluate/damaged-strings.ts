@@ -16,36 +16,36 @@ export function checkArgumentsForDamage(value: Value, body: Body, diags: Diagnos
 }
 
 /**
- * Report the damaged strings that provisioners take from data sources. The plan has to do that, because the apply reads those
- * values from the state, where the damage does not show.
+ * Report the first damaged string that provisioners use. The plan has to do that, because the apply reads the values of data
+ * sources from the state, where the damage does not show.
  */
 export function checkProvisionersForDamage(
   provisioners: readonly ProvisionerConfig[],
   scope: Scope,
   diags: DiagnosticSink,
 ): void {
-  for (const reference of provisioners.flatMap(dataReferencesIn)) {
-    const found = new DiagnosticList();
-    evaluate(reference, scope, found);
-    for (const problem of found.items)
-      if (problem.extra?.kind === "refusedCall" && problem.extra.isDamagedString) diags.add(problem);
-  }
+  const found = new DiagnosticList();
+  for (const selection of provisioners.flatMap(selectionsIn)) evaluate(selection, scope, found);
+  // Nested selections report the same string.
+  const problem = found.items.find(({ extra }) => extra?.kind === "refusedCall" && extra.isDamagedString);
+  if (problem !== undefined) diags.add(problem);
 }
 
-const dataReferencesIn = memoize(({ body, when }: ProvisionerConfig): readonly Expression[] => {
-  const references: Expression[] = [];
+const selectionsIn = memoize(({ body, when }: ProvisionerConfig): readonly Expression[] => {
+  const selections: Expression[] = [];
   for (const argument of when === "create" ? expressionsInBody(body) : [])
     walkExpressions(argument, (expression) => {
-      if (rootOf(expression) === "data") references.push(expression);
+      if (selectsValues(expression)) selections.push(expression);
     });
-  return references;
+  return selections;
 });
 
-/** The name with which a plain reference starts. One that calls a function has none, so that no file is read early. */
-function rootOf(expression: Expression): string | undefined {
-  if (expression.kind === "traversal") return expression.traversal.root;
-  if (expression.kind === "relativeTraversal") return rootOf(expression.source);
-  return expression.kind === "index" && rootOf(expression.key) !== undefined
-    ? rootOf(expression.collection)
-    : undefined;
+/** Whether `expression` only takes parts of other values. It calls no function but `lookup`, so that no file is read early. */
+function selectsValues(expression: Expression): boolean {
+  if (!["traversal", "relativeTraversal", "index", "splat", "for", "call"].includes(expression.kind)) return false;
+  let callsOthers = false;
+  walkExpressions(expression, (part) => {
+    callsOthers ||= part.kind === "call" && part.name !== "lookup";
+  });
+  return !callsOthers;
 }
