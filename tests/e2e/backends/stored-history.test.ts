@@ -140,7 +140,10 @@ describe.each([
       box.write({ "app/notes.txt": "", "app/.terraform/modules/m/main.tf": "" });
       await run("apply -auto-approve");
       expect(await lastAuthor()).toEqual({ source, user, command: "apply", commit: last });
-      box.write({ "app/new module/main.tf": "" });
+      box.write({ "app/local.auto.tfvars": "" });
+      await run("taint terraform_data.a[0]");
+      expect(await lastAuthor()).toEqual({ source, user, command: "taint", commit: last, isDirty: true });
+      box.write({ ".git/info/exclude": "*.tfvars", "app/new module/main.tf": "" });
       await run("state rm terraform_data.a[0]");
       expect(await lastAuthor()).toEqual({ source, user, command: "state rm", commit: last, isDirty: true });
     });

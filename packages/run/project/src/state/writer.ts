@@ -1,6 +1,7 @@
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
 import { newLockInfo } from "@landform/backends";
+import { isAutoVariablesFile } from "@landform/config";
 import type { Checkout } from "@landform/plan";
 import { encodeNote, overrideStore, type StateStore } from "@landform/state";
 import { findGitTop, isWithin, runGit } from "@landform/system";
@@ -81,7 +82,7 @@ async function checkoutOf(project: Project): Promise<Checkout | undefined> {
   return commit === undefined ? undefined : { commit, isDirty };
 }
 
-const settingsFile = /^(?:landform(?:\.roots)?|terragrunt(?:\.stack)?)\.hcl(?:\.json)?$/;
+const settingsFile = /^(?:(?:landform(?:\.roots)?|terragrunt(?:\.stack)?)\.hcl|terraform\.tfvars)(?:\.json)?$/;
 /** What commands download or generate from the committed files. */
 const generatedPath =
   /(?:^|\/)(?:(?:\.terraform[^/]*|\.terragrunt-(?:cache|stack)|cdktf\.out|node_modules)\/|landform\.generated\.tf\.json$)/;
@@ -89,5 +90,6 @@ const generatedPath =
 /** Other untracked files, such as a saved plan, are no change of the code. */
 function isOwnConfiguration(file: string): boolean {
   const name = path.posix.basename(file);
-  return (isConfigurationFile(name) || settingsFile.test(name)) && !generatedPath.test(file);
+  const isLoaded = isConfigurationFile(name) || isAutoVariablesFile(name) || settingsFile.test(name);
+  return isLoaded && !generatedPath.test(file);
 }
