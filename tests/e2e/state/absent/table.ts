@@ -412,6 +412,30 @@ const generatedFile: Row = {
   ),
 };
 
+const stacks = "infra/cdktf.out";
+const stackFile = `${stacks}/stacks/shop/cdk.tf.json`;
+const stackWith = (...names: string[]) =>
+  JSON.stringify({ resource: { terraform_data: Object.fromEntries(names.map((name) => [name, {}])) } });
+const isSynthesized = "the command runs the app again";
+const appStack: Row = {
+  name: "a stack of a CDKTF app further down",
+  place: `${stacks}/stacks/shop/terraform.tfstate`,
+  prepare: having(
+    {
+      "infra/cdktf.json": '{ "app": "cp -r .next/. cdktf.out" }',
+      "infra/.next/manifest.json": '{ "stacks": { "shop": { "workingDirectory": "stacks/shop" } } }',
+      "infra/.next/stacks/shop/cdk.tf.json": stackWith("a"),
+    },
+    "-chdir=infra init -all",
+  ),
+  command: `${apply} -all`,
+  missing: goesOn(removing(stackFile), addsOne, isSynthesized),
+  denied: stops(denying(stackFile), /Failed to synthesize/),
+  truncated: goesOn(truncating(stackFile), addsOne, isSynthesized),
+  stale: goesOn(writing(stackFile, stackWith("a", "b")), addsOne, isSynthesized),
+  later: goesOn(writing(stackFile, '{ "hologram": {} }'), addsOne, isSynthesized),
+};
+
 export const table: readonly Row[] = [
   ownState("a local state", local, ""),
   ownState("a remote state", "s3:app", s3("app")),
@@ -442,4 +466,5 @@ export const table: readonly Row[] = [
   moduleLockFile,
   savedPlan,
   generatedFile,
+  appStack,
 ];

@@ -3,6 +3,7 @@
 import path from "node:path";
 import { open } from "landform";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { repository } from "../../../../packages/apps/ci/src/testdata/repository.js";
 import { haveTerraform } from "../../../support/sandbox.js";
 import { startCos } from "../../../support/servers/cos.mjs";
 import { startOci } from "../../../support/servers/oci.mjs";
@@ -58,6 +59,18 @@ describe("init with a missing workspace", { timeout: 120_000 }, () => {
     world.write(withProd);
     world.denials.push(/^LIST/);
     expect(await world.ok("TF_WORKSPACE=prod init", "TF_WORKSPACE=prod plan")).toContain("No changes");
+  });
+
+  it.each([
+    ["fails in ci", root, "failure"],
+    ["goes on in ci with a declared one", { ...root, "landform.roots.hcl": declared["landform.roots.hcl"] }, "success"],
+  ])("%s", async (_, files, status) => {
+    const [world, repo] = [await createWorld(), repository(files)];
+    world.write({ "s3:env:/prod/app": state() });
+    const pull = repo.open({ "more.tf": resource("b") });
+    const { log } = await repo.plan(pull, { env: { ...world.env, TF_WORKSPACE: "x" } });
+    expect([repo.status(`pull-${pull}`), /"x" does not exist/.test(log)], log).toEqual([status, status === "failure"]);
+    if (status === "failure") expect(world.read("s3:env:/x/app")).toBeUndefined();
   });
 
   it("fails in the library, unless the program names the workspace", async () => {
