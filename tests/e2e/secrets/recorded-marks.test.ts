@@ -135,6 +135,29 @@ it("hides old values while the record is damaged, and in earlier versions afterw
   await shows("show", ["host-1"]);
 });
 
+it("encrypts the record with a new key in an apply that changes nothing", async () => {
+  const method = (name) => `key_provider "pbkdf2" "${name}" {
+      passphrase = "${name.repeat(8)}"
+      iterations = 200000
+    }
+    method "aes_gcm" "${name}" { keys = key_provider.pbkdf2.${name} }\n`;
+  const source = (...names) => `${holder}output "region" { value = "region-1" }
+    terraform {
+      encryption {
+        ${names.map(method).join("")}
+        state {
+          method = method.aes_gcm.${names[0]}
+          ${names[1] ? `fallback { method = method.aes_gcm.${names[1]} }` : ""}
+        }
+      }
+    }`;
+  const { run, edit } = await applied(source("old"), { LANDFORM_DIALECT: "tofu" });
+  edit(source("new", "old"));
+  await run("apply -auto-approve");
+  edit(source("new"));
+  expect(await run("output")).toBe('region = "region-1" ');
+});
+
 it("without a record, fails only for an output that takes the secret part of an object", async () => {
   const plain = {
     a: 'lookup(terraform_data.db.output, "host", "none")',

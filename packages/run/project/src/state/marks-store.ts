@@ -32,6 +32,8 @@ export const unreadableMarks = "unreadable\n";
 interface ReadMarks extends WithDiagnostics<string | undefined> {
   /** The side object is listed, and may not be read. The value is that of the file. */
   readonly isDenied: boolean;
+  /** Only a fallback method has decrypted them. */
+  readonly isOldEncryption?: boolean;
 }
 
 /** The value is undefined if there are none. */
@@ -45,7 +47,8 @@ export async function readMarks(places: MarksPlaces): Promise<ReadMarks> {
   if (bytes === undefined) return { value: undefined, isDenied, diagnostics: [] };
   const decrypted = places.encryption && isEncryptedState(bytes) ? await places.encryption.decrypt(bytes) : undefined;
   if (decrypted && isEncryptionProblem(decrypted)) return failed(decrypted.message);
-  return { value: new TextDecoder().decode(decrypted?.plain ?? bytes), isDenied, diagnostics: [] };
+  const value = new TextDecoder().decode(decrypted?.plain ?? bytes);
+  return { value, isDenied, isOldEncryption: decrypted?.isCurrent === false, diagnostics: [] };
 }
 
 /** Replace the marks, encrypted like the state. A failure is a warning. */

@@ -16,6 +16,8 @@ export class SessionMarks {
   #places: MarksPlaces;
   readonly #writesSideObjects: boolean;
   #text: string | undefined;
+  /** The text must be saved even if it is unchanged, or it is lost with the old key. */
+  #isOldEncryption = false;
   /** The version that the session has begun with, until the record accounts for a later one. */
   #base: StateFile | undefined;
 
@@ -36,8 +38,9 @@ export class SessionMarks {
     stored: Version = noVersion,
   ): Promise<readonly Diagnostic[]> {
     if (listed.kind === "done") this.#places = { ...this.#places, sideObjects, listed: listed.value };
-    const { value, isDenied, diagnostics } = await readMarks(this.#places);
+    const { value, isDenied, isOldEncryption = false, diagnostics } = await readMarks(this.#places);
     this.#text = value;
+    this.#isOldEncryption = isOldEncryption;
     if (isDenied) {
       // The file is as good as the side object only if it was written for this very version.
       const { decodeRecord, marksOfVersion } = await import("@landform/plan/marks");
@@ -58,8 +61,10 @@ export class SessionMarks {
   }
 
   async save(text: string | undefined): Promise<readonly Diagnostic[]> {
-    if (text === undefined || (text === this.#text && !this.#isOnlyOnThisMachine)) return [];
+    const isStored = text === this.#text && !this.#isOnlyOnThisMachine && !this.#isOldEncryption;
+    if (text === undefined || isStored) return [];
     this.#text = text;
+    this.#isOldEncryption = false;
     return writeMarks(this.#writesSideObjects ? this.#places : { ...this.#places, sideObjects: undefined }, text);
   }
 
