@@ -158,6 +158,27 @@ it("encrypts the record with a new key in an apply that changes nothing", async 
   expect(await run("output")).toBe('region = "region-1" ');
 });
 
+it("follows today's code for the outputs of a version that another tool has written since", async () => {
+  const copy = "terraform_data.db.output.password";
+  const source = (values) =>
+    holder +
+    Object.entries(values)
+      .map(([name, value]) => `output "${name}" { value = ${value} }\n`)
+      .join("");
+  const reverse = `strrev(${copy})`;
+  const name = "terraform_data.login.output";
+  const login = 'resource "terraform_data" "login" { input = sensitive("login-4711") }\n';
+  const { box, shows, edit } = await applied(
+    login + source({ plain: reverse, kept: reverse, removed: reverse, edited: copy, unmarked: name }),
+  );
+  const state = JSON.parse(box.read("terraform.tfstate"));
+  state.outputs.plain.value = "plain-1";
+  box.write({ "terraform.tfstate": JSON.stringify({ ...state, serial: state.serial + 1 }) });
+  edit(login + source({ plain: '"plain-1"', kept: reverse, edited: '"none"', unmarked: `nonsensitive(${name})` }));
+  await shows("output", ["plain-1", "login-4711", 'hides "edited", "kept", "removed".'], { code: 1 });
+  await shows("plan", []);
+});
+
 it("without a record, fails only for an output that takes the secret part of an object", async () => {
   const plain = {
     a: 'lookup(terraform_data.db.output, "host", "none")',

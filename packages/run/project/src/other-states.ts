@@ -42,6 +42,8 @@ export interface StateMarks {
   mayHaveSecretKeys(root: ModuleNode, state: State, isPlanned: boolean): boolean;
   /** A record is stored, and it describes the present version of the state. */
   readonly hasCurrentRecord: boolean;
+  /** Another tool has written the state since the record, and the root takes no secret from outside its code. */
+  readonly hasOutdatedRecord: boolean;
   /** A record is stored, and cannot be used. */
   readonly hasLostRecord: boolean;
   /** A dependency, input or remote state has a secret output, used or not. */

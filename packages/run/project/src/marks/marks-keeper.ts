@@ -57,6 +57,14 @@ export class MarksKeeper implements StateMarks {
     return this.#record !== noRecord && this.#version.lineage !== "" && this.#marks.isComplete;
   }
 
+  get hasOutdatedRecord(): boolean {
+    const { version, inputs = [] } = this.#record;
+    const { isComplete, isOfOlderRelease } = this.#marks;
+    if (version === undefined || isComplete || isOfOlderRelease) return false;
+    const isRecorded = version.lineage === this.#version.lineage && version.serial === this.#version.serial;
+    return !isRecorded && this.#sources === undefined && inputs.length === 0;
+  }
+
   get hasLostRecord(): boolean {
     return this.#marks.isLost;
   }

@@ -83,6 +83,7 @@ export function concealedOutputs(
 /**
  * Without a record, an output that the configuration has lost has no references to follow, so it is searched for the texts
  * of copies. An edit can have removed the reference too, so read-only mode also searches the outputs that reach no secret.
+ * Another tool may have applied such an edit. The marks that an outdated record has for declared outputs then only cause a search.
  */
 function outputsOf(
   state: State,
@@ -91,17 +92,27 @@ function outputsOf(
   parts: ConcealedParts | undefined,
 ): State["outputs"] {
   const isRecorded = marksOf(project)?.hasCurrentRecord === true;
-  const searchesEdited = !isRecorded && isReadOnlyMode(project.env);
-  const reached = searchesEdited ? partsOf(state, project, schemas, { ignoresNonsensitive: true }) : undefined;
+  const searchesAll = !isRecorded && isReadOnlyMode(project.env);
+  const outdated = outdatedOutputs(state, project);
+  const reached =
+    searchesAll || outdated.size > 0 ? partsOf(state, project, schemas, { ignoresNonsensitive: true }) : undefined;
   let pathsIn: ReturnType<typeof secretPaths> | undefined;
-  return concealOutputs(state.outputs, (name, { value }) => {
+  return concealOutputs(new Map([...state.outputs, ...outdated]), (name, { value }) => {
     const isDeclared = project.root.module.outputs.has(name);
     const origin = isDeclared ? parts?.outputOrigin(name) : undefined;
-    const isSearched = isDeclared ? searchesEdited && reached?.outputOrigin(name) === undefined : !isRecorded;
+    const mayBeEdited = searchesAll || outdated.has(name);
+    const isSearched = isDeclared ? mayBeEdited && reached?.outputOrigin(name) === undefined : !isRecorded;
     if (origin !== undefined || !isSearched) return origin;
     pathsIn ??= secretPaths(copiedTexts(state, schemas));
     return pathsIn(value).length > 0 ? "a secret in the state" : undefined;
   });
+}
+
+/** The declared outputs that an outdated record conceals, without that mark. */
+function outdatedOutputs({ outputs }: State, project: ShownProject): State["outputs"] {
+  if (marksOf(project)?.hasOutdatedRecord !== true) return new Map();
+  const marked = [...outputs].filter(([name, { concealed }]) => concealed && project.root.module.outputs.has(name));
+  return new Map(marked.map(([name, { concealed: _concealed, origins: _origins, ...output }]) => [name, output]));
 }
 
 /** The concealed texts of all objects, other than short ones and plain words, which occur by chance. */
