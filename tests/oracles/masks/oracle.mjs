@@ -40,6 +40,7 @@ const seeds = (positionals.length > 0 ? positionals : ["1-30"]).flatMap((range) 
 });
 const terraform = createRunner("terraform");
 const builds = [flags.new, flags.old ?? []].flat().map((name) => ({ runner: createRunner(name), findings: [] }));
+/** @type {ReturnType<typeof startForge> | undefined} */
 let forge;
 let faults = 0;
 
@@ -50,7 +51,7 @@ for (const seed of seeds)
   });
 for (const build of builds) printTable(build);
 console.log(`\n${seeds.length} seeds, ${faults} faults`);
-(await forge)?.gitea.close();
+await forge?.then(({ gitea }) => gitea.close());
 process.exit(faults === 0 ? 0 : 1);
 
 async function judgeStory(story) {
