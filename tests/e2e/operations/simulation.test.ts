@@ -38,7 +38,6 @@ const seeds = {
   "a destroyed object needs decisions that are tied": 50_233,
   "a child is lost, as in Terraform, and must be named": 10_082,
   "an object would be replaced early with one that is not its parent": 80_414,
-  "a user of the same password is replaced through its parent's suffix": 81_736,
   "a creation takes the name of another type's undecided object": 90_078,
   "a successor's name is a number that comes from a suffix": 90_273,
 };
@@ -48,6 +47,7 @@ const namedSeeds = {
   "a parent takes its grants with it in a second apply": 4643,
   "the cloud ignores an update that stands in for a replacement": 10_026,
   "such an update fails": 10_053,
+  "a user of the same password is replaced through its parent's suffix, and an update is ignored": 81_736,
 };
 
 /** Histories that differ from Terraform's while an addition is on. */
@@ -74,8 +74,8 @@ async function simulate(...args) {
 
 it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
   const output = await simulate(...ordinarySeeds, ...Object.values(seeds), ...Object.values(namedSeeds));
-  // 80414 and 81736 are "staged" for another reason: the cloud ignores an update.
-  expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 3 named, 2 staged, 0 broken\.$/m);
+  // 80414 is "staged" for another reason: the cloud ignores an update.
+  expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 4 named, 1 staged, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 

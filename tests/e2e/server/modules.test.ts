@@ -116,8 +116,8 @@ describe.skipIf(!havePostgres || !haveGitea)("private modules (needs PostgreSQL 
     const add = (version: string) => refusal("POST", "/registry-modules/default/sent/aws/versions", { version });
     expect(await add("3.0.0")).toContain("already has the version 3.0.0");
     expect(await add("3.0")).toContain("Use a semantic version");
-    expect(await refusal("POST", modules, { name: "SENT", provider: "aws" })).toContain(
-      'already has the module "sent/aws"',
+    expect(await refusal("POST", modules, { name: "SENT", provider: "aws" })).toMatch(
+      /already has the module \W+sent\/aws/,
     );
     expect(
       await refusal("POST", modules, { "vcs-repo": { ...account, identifier: "root/terraform-aws-none" } }),

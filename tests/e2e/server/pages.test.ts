@@ -193,8 +193,9 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     expect(await admin.shown("tbody")).toMatch(/^networkIts state is read here/);
     const { outputs } = await server.state(await workspace("network"));
     expect(await admin.open("default/app/resources")).not.toContain(outputs.key.value);
-    await admin.open("default/app/outputs");
-    expect(await admin.shown("dl")).toBe("endpointdb.internalkeySensitive");
+    // The apply has hidden this output as a whole, because a part of it is secret.
+    expect(await admin.open("default/app/outputs")).not.toContain(outputs.key.value);
+    expect(await admin.shown("tbody")).toMatch(/^all\s*Sensitive/);
     await admin.open("default/network/dependencies");
     expect(await admin.shown("tbody")).toMatch(/^appReads this state/);
 
