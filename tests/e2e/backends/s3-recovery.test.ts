@@ -106,7 +106,10 @@ describe.skipIf(!haveMoto)("recovery on S3 (needs moto_server)", () => {
       }
       output "o" { value = data.terraform_remote_state.a.outputs.o }`,
     });
-    expect((await reader.run(["plan"], { env })).stdout).toContain("none yet");
+    expect(await reader.run(["plan"], { env })).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("workspace new"),
+    });
     const box = await checkout(encryption + s3("fresh"));
     expect(await box.run("workspace new new")).toMatchObject({ code: 0, stderr: "" });
     expect(await box.run("plan")).toMatchObject({ code: 0, stderr: "" });
