@@ -96,3 +96,37 @@ describe("a dead member", () => {
     expect(changesIn(await fleet.roll("3", { failing: ["read h0", "read h2"] }))).toBe("| update n0");
   });
 });
+
+describe("a member of a killed wave", () => {
+  /** Keeps the objects of the first wave, as a journal does, and the records that were stored before it. */
+  const killInFirstWave = async (fleet, failing) => {
+    const stored = [];
+    const store = async (snapshot) => {
+      stored.push(snapshot());
+      return [];
+    };
+    await fleet.roll("2", { store, failingFrom: { wave: 1, calls: [failing] } });
+    fleet.state = { ...fleet.state, records: stored[0].records };
+  };
+
+  it.each([
+    { check: "has passed since", retry: { failingFrom: { wave: 1, calls: ["read cluster"] } }, revert: "" },
+    { check: "still fails", retry: { failing: ["read cluster"] }, revert: "update n0" },
+  ])("is reverted with '$revert' if the fleet's check $check", async ({ retry, revert }) => {
+    const fleet = await TestFleet.create(counted("n", "value = var.v") + cluster, rule("data.*"));
+    await killInFirstWave(fleet, "read cluster");
+    await fleet.roll("2", retry);
+    expect(changesIn(await fleet.roll("1", { failing: ["read cluster"] }))).toBe(revert);
+  });
+
+  it("must pass its check before another goes down, if it was rebuilt", async () => {
+    const checksById = checks.replace('"h${count.index}"', "test_object.n[count.index].id");
+    const main = counted("n", "value = var.v") + counted("f", "") + checksById;
+    const fleet = await TestFleet.create(main, rule("test_object.f", "data.*"));
+    fleet.lose("n2");
+    await killInFirstWave(fleet, "read id7");
+    fleet.lose("f0", "f1", "f2");
+    expect((await fleet.roll("2", { failing: ["read id7"] })).log).not.toContain("update");
+    expect((await fleet.roll("2")).log.match(/update n\d/g)).toEqual(["update n0", "update n1"]);
+  });
+});

@@ -7,7 +7,7 @@ import type { ApplyRun } from "../../../walk/apply/apply-run.js";
 import { unmarked } from "../../common/object-names.js";
 import { type AssessedMember, isDisturbed, isInterrupted, isServing } from "../members/assess-fleets.js";
 import { pendingReads } from "../members/fleets.js";
-import type { GatePhase } from "../timetable/phases.js";
+import { type GatePhase, idleMembers } from "../timetable/phases.js";
 import { evaluateArguments } from "./evaluate-arguments.js";
 import type { HealthLog } from "./health-log.js";
 import type { InstanceValues } from "./instance-values.js";
@@ -145,21 +145,21 @@ function isCuredBy(
   return next.filter(isDisturbed).every(failsAlike);
 }
 
-/** The suspects whose own checks have all passed, or for which the checks of the whole fleet have. */
+/** The suspects, idle or still to come, whose own checks have all passed, or for which those of the whole fleet have. */
 function servingSuspects(
   gate: GatePhase,
   passed: readonly Result[],
   failed: readonly Result[],
 ): readonly AssessedMember[] {
-  if (!gate.guardsRepair) return [];
   const passing = new Set(passed.map(({ vertex }) => vertex.change));
   const failing = new Set(failed.map(({ member }) => member));
   const allPass = (reads: readonly ResourceInstanceChange[]) =>
     reads.length > 0 && reads.every((read) => passing.has(read));
   const { waves, checks } = gate.fleet;
-  const toCome = waves.slice(waves.indexOf(gate.next)).flat();
-  return toCome.filter(
-    (member) => isDisturbed(member) && !failing.has(member) && (allPass(checks) || allPass(pendingReads(member))),
+  const toCome = gate.guardsRepair ? waves.slice(waves.indexOf(gate.next)).flat().filter(isDisturbed) : [];
+  const idle = idleMembers(gate.fleet).filter((member) => !isServing(member));
+  return [...toCome, ...idle].filter(
+    (member) => !failing.has(member) && (allPass(checks) || allPass(pendingReads(member))),
   );
 }
 

@@ -16,7 +16,7 @@ import type { Executor } from "../../../walk/apply/apply-vertex.js";
 import { type ChangeStep, isChange } from "../../../walk/apply/change-tally.js";
 import { type AssessedFleet, type AssessedMember, isDisturbed, isServing } from "../members/assess-fleets.js";
 import { describeFailedUpdate } from "../members/failed-updates.js";
-import { disturbsObject, type Part } from "../members/fleets.js";
+import { disturbsObject, type Part, pendingReads } from "../members/fleets.js";
 import { isComplete, partlySelected } from "../members/left-out.js";
 import { lostByLeavingMembers } from "../members/lost-by-leaving.js";
 import { isMissing } from "../members/missing-parts.js";
@@ -50,12 +50,14 @@ export class HealthLog {
     for (const member of members.filter(needsGuard)) this.recordServing(member);
   }
 
-  /** The records of a state that is stored now. The members of `starting` count as begun, in case of a kill. */
+  /** The records of a state that is stored now. In case of a kill, the members of `starting` count as begun, or as unread. */
   results(starting: Wave = []): HealthRecords {
     const records = new Map(this.#records);
     for (const { change } of starting.filter(isDisturbed).flatMap(({ parts }) => parts)) {
       if (disturbsObject(change)) records.set(nameOf(change), [...this.#get(change), { kind: "begun" }]);
     }
+    for (const read of starting.filter(isBeingBuilt).flatMap(pendingReads))
+      records.set(nameOf(read), [...this.#get(read), { kind: "unread" }]);
     return records;
   }
 
@@ -151,7 +153,7 @@ export class HealthLog {
     const open = this.#open.get(member);
     open?.delete(step);
     if (open?.size === 0) this.#clear(member);
-    if (isDisturbed(member) || isServing(member) || change.change.action === "read") return;
+    if (!isBeingBuilt(member) || change.change.action === "read") return;
     for (const { change: read } of open ?? []) if (read.change.action === "read") this.#add(read, { kind: "unread" });
   }
 
@@ -185,6 +187,11 @@ export class HealthLog {
   #add(change: ResourceInstanceChange, record: HealthRecord): void {
     this.#records.set(nameOf(change), [...this.#get(change), record]);
   }
+}
+
+/** The member is out of service until the apply has created what it lacks. */
+function isBeingBuilt(member: AssessedMember): boolean {
+  return member.work === "builds" && !isServing(member);
 }
 
 function nameOf({ address }: ResourceInstanceChange): string {
