@@ -3,7 +3,7 @@
 const sharedCheck = {
   fault: "a sound member goes down before a sick one is repaired",
   reason:
-    "Each member's check sees the whole cluster, so it also fails for the sound member of a wave of two. The revert changes both together, which the rule allows.",
+    "Each member's check sees the whole cluster, so it also fails for the sound member of a wave of two. The repair changes both together, which the rule allows.",
 };
 
 const sharedCheckAfterLoss = {
@@ -26,4 +26,36 @@ export const knownFaults = [
     reason: "The apply repairs the member, which then dies unseen. The oracle takes that death for the reported fault.",
   },
   { seed: 9155, retries: 2, ...sharedCheck },
+  { seed: 9214, retries: 2, ...sharedCheckAfterLoss },
+  { seed: 9234, retries: 2, ...sharedCheck },
+  { seed: 9251, retries: 2, ...sharedCheck },
+  { seed: 9257, retries: 2, ...sharedCheckAfterLoss },
+  { seed: 9288, retries: 2, ...sharedCheck },
+  {
+    seed: 9293,
+    retries: 2,
+    fault: "a sound member goes down before a sick one is repaired",
+    reason:
+      "The only check is the cluster's. It fails after a wave of two, before their old nodes are deleted, so both are unfinished. The revert changes both together, which the rule allows.",
+  },
+  {
+    seed: 9309,
+    retries: 2,
+    fault: "a sound member goes down beside a dead one",
+    reason:
+      "The only check is the cluster's. Another member dies during a wave, so the check fails and the wave's member stays unfinished. Nothing shows which is down, and the revert starts with that member.",
+  },
+  { seed: 9312, retries: 2, ...sharedCheck },
+  { seed: 9365, retries: 2, ...sharedCheck },
+  { seed: 9396, retries: 2, ...sharedCheck },
+  { seed: 9408, retries: 2, ...sharedCheck },
+  { seed: 9433, retries: 2, ...sharedCheck },
+  { seed: 9470, retries: 2, ...sharedCheck },
+  {
+    seed: 9487,
+    retries: 2,
+    fault: "a sound member goes down beside a dead one",
+    reason:
+      "The only check is the cluster's. A wave of two fails with one member down and one still up, and a third dies. The check would fail for the first anyway, so the retry finishes the wave without it.",
+  },
 ];
