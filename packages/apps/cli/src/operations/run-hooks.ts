@@ -59,11 +59,11 @@ export function runHooks(
     flush();
     return prompt(planned);
   };
-  let summarized: readonly Diagnostic[] | undefined;
+  let areFindingsListed = false;
   const hooks: RunHooks = {
     report(diagnostics, step) {
       if (step === "lock" || step === "unlock") return show(diagnostics);
-      const fresh = diagnostics === summarized ? afterSummary(context, diagnostics) : diagnostics;
+      const fresh = step === "policies" && areFindingsListed ? afterSummary(context, diagnostics) : diagnostics;
       const earlier = step === "apply" && goal === "apply" ? held.filter(outlastsApply) : held;
       held = [
         ...earlier,
@@ -75,7 +75,7 @@ export function runHooks(
     watch: watchInTerminal(job, request),
     async showPlan(planned, findings) {
       const isShown = await showPlan(job, request, planned, findings);
-      if (isShown && job.view.format === "summary") summarized = findings;
+      areFindingsListed = isShown && job.view.format === "summary";
     },
     reviewers: [askUser],
     allowUnknownCreates: prompt !== undefined,
