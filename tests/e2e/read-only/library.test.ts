@@ -43,6 +43,7 @@ const methods = {
     pending: ["works"],
     adopt: ["refused"],
     discard: ["refused"],
+    discardAt: ["refused", "notes_note.a"],
     copies: ["works"],
     restore: ["refused", "1"],
     discardCopies: ["refused"],

@@ -1,5 +1,5 @@
 // @module-tag long
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type Sandbox, sandbox } from "../../support/sandbox.js";
@@ -198,6 +198,8 @@ describe("a run that is killed", () => {
       const suspected = new Set(stdout.match(/(?<=local_file\.f\[)\d+(?=\] \(create\))/g));
       const files = filesIn(box);
       expect(files.filter((file) => !known.has(file) && !suspected.has(file))).toEqual([]);
+      // The next run may be killed before it has written these again.
+      for (const file of files.filter((each) => !known.has(each))) rmSync(path.join(box.directory, "files", file));
       await box.run(["state", "recover", "-discard"]);
     }
     expect((await box.run(["apply", "-auto-approve", "-no-color"])).code).toBe(0);
