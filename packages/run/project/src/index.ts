@@ -204,6 +204,7 @@ export {
 /** @public */
 export type { PendingObject } from "./state/pending-objects.js";
 export { describeObjects } from "./state/pending-objects.js";
+export { declinesRecovery } from "./state/recovery-settings.js";
 export {
   adoptPending,
   discardPending,

@@ -1,5 +1,6 @@
 import { ownNameOf } from "@landform/dialect";
 import {
+  declinesRecovery,
   findLocking,
   findUnknownCreates,
   openProject,
@@ -76,6 +77,8 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
 
 /** The lock is gone in any case, so a state that cannot be read is left for the next run to report. */
 async function showUnknownCreates(context: CommandContext, project: Project): Promise<void> {
+  // The backend must then see only Terraform's requests. An apply that refuses gives the same steps.
+  if (await declinesRecovery(project)) return;
   const { value: session } = await StateSession.open(project, { recovers: false });
   if (session === undefined) return;
   const creates = await findUnknownCreates(session).finally(() => session.close());
