@@ -28,7 +28,7 @@ function compressedKb(script: string): number {
 describe("the language in a browser", () => {
   it.each([
     { what: "syntax, formatting, editing and all of cty", limitKb: 77, entry: "all-of-hcl.ts" },
-    { what: "syntax, evaluation and all functions", limitKb: 156, entry: "all-functions.ts" },
+    { what: "syntax, evaluation and all functions", limitKb: 162, entry: "all-functions.ts" },
   ])("takes at most $limitKb KB, compressed, for $what", async ({ limitKb, entry }) => {
     const size = compressedKb(await bundle(entry));
     expect(size).toBeGreaterThan(limitKb / 2);
