@@ -26,5 +26,10 @@ const differences = [
       /^failure: landform apply -auto-approve -parallelism=1: fails \((?:Objects were lost with a replaced object|Objects differ after a replacement|Update did not take effect): another apply is needed\)$/,
     reason: "An apply exits with 1 until a read confirms each object that an earlier apply has found wrong.",
   },
+  {
+    family: "postgresql",
+    pattern: /^warning: landform plan -detailed-exitcode: Objects are unconfirmed$/,
+    reason: "A plan names the objects that an earlier apply has found wrong.",
+  },
   // The refusal to repeat a killed create has no entry. No history kills a run, so it would be a fault here.
 ];
