@@ -150,7 +150,8 @@ describe.for([
     });
 
     it("refuses a state over the limit, without fetching it twice", async () => {
-      const { store, link } = await storeWith(stateOf(2 * stateBytes));
+      // Only just over it: the sockets' buffers may take a whole download before the client hangs up.
+      const { store, link } = await storeWith(stateOf(stateBytes + 1000));
       let received = 0;
       link.before = (piece) => {
         received += piece.length;
