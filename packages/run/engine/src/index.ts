@@ -31,6 +31,7 @@ export type {
   OperationContext,
   PlanRequest,
   ProviderSource,
+  ReadLimitChange,
   ResourceEvent,
   Stage,
   StageBase,
