@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type DiagnosticSink, isRecord, messageOf, quoted } from "@landform/diagnostics";
-import type { ProcessEnvironment } from "@landform/system";
+import { commitId, findCiJob, type ProcessEnvironment } from "@landform/system";
 import { type ForgeKind, type ForgeSettings, forgeKinds } from "./forge.js";
 import { pullOfQueueBranch } from "./queue-branch.js";
 import { settingsProblem } from "./settings.js";
@@ -30,7 +30,7 @@ export interface ForgeContext {
 }
 
 /** The description of a CI job, read from the CI system's variables. */
-interface Job extends Omit<ForgeContext, "settings"> {
+interface Job extends Omit<ForgeContext, "settings" | "runUrl" | "startedBy"> {
   readonly kind: ForgeKind;
   readonly url: string | undefined;
   readonly repository: string | undefined;
@@ -80,14 +80,15 @@ function resolveForgeContext(env: ProcessEnvironment, flags: ForgeFlags): ForgeC
   const pull = flags.pull ? pullNumber(flags.pull) : job?.pull;
   if (flags.pull && pull === undefined) return `-pull takes the number of a pull request, not ${quoted(flags.pull)}.`;
   const event = pull === job?.pull ? job : undefined;
+  const { url: runUrl, actor } = (ambient && findCiJob(env)) ?? {};
   return (
     settingsProblem(settings) ?? {
       settings,
       pull,
       commit: event?.commit,
       queuedCommit: event?.queuedCommit,
-      runUrl: ambient?.runUrl,
-      startedBy: sameHost?.startedBy,
+      runUrl,
+      startedBy: sameHost && actor,
     }
   );
 }
@@ -103,8 +104,6 @@ function readGitLabJob(env: ProcessEnvironment): Job {
     pull,
     // In merged-result pipelines and merge trains CI_COMMIT_SHA is a trial merge, so prefer the source branch's commit.
     commit: commitId(env.CI_MERGE_REQUEST_SOURCE_BRANCH_SHA) ?? commitId(env.CI_COMMIT_SHA),
-    runUrl: env.CI_JOB_URL || undefined,
-    startedBy: env.GITLAB_USER_LOGIN || undefined,
   };
 }
 
@@ -118,19 +117,14 @@ function readActionsJob(env: ProcessEnvironment): Job | string | undefined {
   if (typeof event === "string") return event;
   const request = isRecord(event.pull_request) ? event.pull_request : undefined;
   const queue = isRecord(event.merge_group) ? event.merge_group : undefined;
-  const { GITHUB_SERVER_URL: url, GITHUB_REPOSITORY: repository } = env;
-  // Gitea's job URLs use the run number, and GitHub's use the run ID.
-  const run = isGitea ? env.GITHUB_RUN_NUMBER : env.GITHUB_RUN_ID;
   return {
     kind: isGitea ? "gitea" : "github",
-    url,
-    repository,
+    url: env.GITHUB_SERVER_URL,
+    repository: env.GITHUB_REPOSITORY,
     token: (isGitea && env.GITEA_TOKEN) || env.GITHUB_TOKEN,
     pull: pullNumber(request?.number ?? pullOfQueueBranch(String(queue?.head_ref))),
     queuedCommit: commitId(queue?.head_sha),
     commit: commitId(isRecord(request?.head) ? request.head.sha : env.GITHUB_SHA),
-    runUrl: url && repository && run ? `${withoutTrailingSlash(url)}/${repository}/actions/runs/${run}` : undefined,
-    startedBy: env.GITHUB_ACTOR || undefined,
   };
 }
 
@@ -147,11 +141,6 @@ function readEvent(file: string | undefined): Readonly<Record<string, unknown>> 
 function pullNumber(value: unknown): number | undefined {
   const text = typeof value === "number" ? String(value) : value;
   return typeof text === "string" && /^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined;
-}
-
-/** Validate a commit ID. CI systems use an ID of all zeros to mean "no commit". */
-function commitId(value: unknown): string | undefined {
-  return typeof value === "string" && /^(?!0+$)[\da-f]{40,64}$/.test(value) ? value : undefined;
 }
 
 function withoutTrailingSlash(url: string | undefined): string | undefined {

@@ -1,3 +1,4 @@
+export { type CiJob, commitId, findCiJob } from "./ci-job.js";
 export { mergeEnvironments, type ProcessEnvironment, programEnvironment } from "./environment.js";
 export { checkWritable, isRefusedByDirectory, isStream } from "./files/check-writable.js";
 export { closeExclusive, openExclusively } from "./files/exclusive-file.js";

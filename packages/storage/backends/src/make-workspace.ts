@@ -1,6 +1,14 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { hasErrors } from "@landform/diagnostics";
-import { describeLock, isStateConflict, type LockInfo, StateManager, type StateStore } from "@landform/state";
+import {
+  describeLock,
+  infoWithJob,
+  isStateConflict,
+  type LockInfo,
+  StateManager,
+  type StateStore,
+} from "@landform/state";
+import { findCiJob } from "@landform/system";
 import type { BackendContext } from "./backend.js";
 import { newLockInfo } from "./new-lock-info.js";
 import { problem } from "./remote-problems.js";
@@ -12,7 +20,7 @@ import { problem } from "./remote-problems.js";
  */
 export async function makeWorkspace(
   store: StateStore,
-  { dialect, log, readOnly, stateEncryption }: BackendContext,
+  { dialect, env, log, readOnly, stateEncryption }: BackendContext,
   conditional?: StateStore,
 ): Promise<WithDiagnostics<StateStore | undefined>> {
   if (readOnly === true) return { value: store, diagnostics: [] };
@@ -28,7 +36,7 @@ export async function makeWorkspace(
     const diagnostics = (await storeEmpty(manager)).filter((each) => !isStateConflict(each));
     return { value: hasErrors(diagnostics) ? undefined : store, diagnostics };
   }
-  const lock = await locking?.tryLock(newLockInfo("init", dialect));
+  const lock = await locking?.tryLock({ ...newLockInfo("init", dialect), info: infoWithJob("", findCiJob(env)) });
   if (lock !== undefined && lock.kind !== "locked")
     return notLocked(lock.message, lock.kind === "held" ? lock.holder : undefined);
   const problems = await storeEmpty(manager);

@@ -42,6 +42,15 @@ export { endUnknownCreate, type Replay, replayRecords } from "./journal/replay-j
 export { identityOf, snapshotDigest } from "./journal/snapshot-digest.js";
 export { indentJson } from "./json-layout.js";
 export { describeLock, formatLockInfoJson, type LockInfo, parseLockInfoJson } from "./lock-info.js";
+export {
+  freezeInfo,
+  freezeOperation,
+  freezeReason,
+  infoWithJob,
+  isFreeze,
+  jobInInfo,
+  type LockJob,
+} from "./lock-purpose.js";
 export { isMoveRefusal, type MovedInState, moveInState } from "./move-in-state.js";
 export {
   decodeIdentity,

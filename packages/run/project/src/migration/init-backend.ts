@@ -228,6 +228,7 @@ async function migrate(
     onMoved: moved.set.bind(moved),
     targetOf: ({ backend, digest }: NamedBackend, name: string) =>
       journalTarget({ ...project, workspace: name }, backend, digest),
+    env: project.env,
     findWriter: (store: StateStore) => findWriter(project, store, { command: "init" }),
   };
   const recovered = await recoverSource(migration, project);

@@ -2,15 +2,18 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
 import type { LockOptions, StateEncryption, StateManager, StateStore } from "@landform/state";
+import type { ProcessEnvironment } from "@landform/system";
 import type { JournalTarget } from "../state/find-journal.js";
 import { HeldLock } from "../state/held-lock.js";
 import { listBatches } from "../state/journal-batches.js";
 import { needsRecovery, recoverState } from "../state/recover-state.js";
-import type { Writer } from "../state/writer.js";
+import { jobOfLock, type Writer } from "../state/writer.js";
 
 /** How a migration locks and reads the states in both places. */
 export interface MigrationAccess {
   readonly dialect: Dialect;
+  /** Names the CI job in the locks. */
+  readonly env?: ProcessEnvironment;
   readonly encryption?: StateEncryption | undefined;
   readonly journalEncryption?: JournalEncryption | undefined;
   /** None: do not lock. */
@@ -38,14 +41,16 @@ export interface LockedState {
  * lost in the source, and be mixed into the copy in the destination.
  */
 export async function lockAndRecover(
-  { dialect, journalEncryption, lock: options, leaseMs, declinesRecovery }: MigrationAccess,
+  { dialect, env = {}, journalEncryption, lock: options, leaseMs, declinesRecovery }: MigrationAccess,
   { store, manager, writer }: OpenedState,
   operation: string,
   source?: { readonly workspace: string; readonly target: JournalTarget | undefined },
 ): Promise<LockedState> {
   const diagnostics: Diagnostic[] = [];
   const notify = (warning: Diagnostic) => diagnostics.push(warning);
-  const held = options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, notify, writer }));
+  const job = jobOfLock(env, writer);
+  const held =
+    options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, notify, writer, job }));
   if (held !== undefined && hasErrors(held.diagnostics)) return { lock: undefined, diagnostics: held.diagnostics };
   const isSearched = declinesRecovery !== true || source !== undefined || manager.journal?.run !== undefined;
   const sideObjects = isSearched ? store.sideObjects : undefined;

@@ -2,8 +2,10 @@ import { newLockInfo } from "@landform/backends";
 import { type Diagnostic, sleepUnlessEnded, type WithDiagnostics } from "@landform/diagnostics";
 import {
   acquireStateLock,
+  infoWithJob,
   infoWithNote,
   type LockInfo,
+  type LockJob,
   type LockOptions,
   type LockStatus,
   releaseStateLock,
@@ -22,6 +24,7 @@ export interface HoldOptions extends LockOptions {
   readonly leaseMs: number;
   readonly notify: Notify;
   readonly writer?: Writer | undefined;
+  readonly job?: LockJob | undefined;
 }
 
 /** A state lock, from taking it to releasing it. Keeps its heartbeat, and notices when it is lost. */
@@ -225,8 +228,9 @@ export class HeldLock {
 const leastBeatTimeoutMs = 2000;
 const confirmationLifeMs = 1000;
 
-function noted(lock: LockInfo, { writer }: HoldOptions): LockInfo {
-  return writer === undefined ? lock : { ...lock, info: infoWithNote(lock.info, noteOf(writer, lock.id)) };
+function noted(lock: LockInfo, { writer, job }: HoldOptions): LockInfo {
+  const info = infoWithJob(lock.info, job);
+  return { ...lock, info: writer === undefined ? info : infoWithNote(info, noteOf(writer, lock.id)) };
 }
 
 function track<T>(pending: Set<Promise<unknown>>, request: Promise<T>): Promise<T> {

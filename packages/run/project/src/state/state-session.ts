@@ -44,7 +44,7 @@ import { type MarkedFile, SessionMarks } from "./session-marks.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
 import { readOnlyOptions, type StateOptions } from "./state-options.js";
 import { createsToRecord, type UnknownCreate, unknownCreate, unknownCreatesOf } from "./unknown-creates.js";
-import { findWriter, type Writer, withNotes } from "./writer.js";
+import { findWriter, jobOfLock, type Writer, withNotes } from "./writer.js";
 
 interface SessionParts extends OpenedStore {
   readonly project: Project;
@@ -313,6 +313,7 @@ export class StateSession {
       dialect: project.dialect,
       leaseMs: settings.leaseMs,
       writer: this.writer,
+      job: jobOfLock(project.env, this.writer),
       notify: this.#notify,
       ...(signal && { signal }),
       ...(onSlowLock && { onSlow: onSlowLock }),

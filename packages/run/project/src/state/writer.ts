@@ -3,8 +3,8 @@ import { isConfigurationFile } from "@landform/analysis";
 import { newLockInfo } from "@landform/backends";
 import { isAutoVariablesFile } from "@landform/config";
 import type { Checkout } from "@landform/plan";
-import { encodeNote, overrideStore, type StateStore } from "@landform/state";
-import { findGitTop, isWithin, runGit } from "@landform/system";
+import { encodeNote, type LockJob, overrideStore, type StateStore } from "@landform/state";
+import { type CiJob, findCiJob, findGitTop, isWithin, type ProcessEnvironment, runGit } from "@landform/system";
 import type { Project } from "../project.js";
 import { declinesRecovery } from "./recovery-settings.js";
 
@@ -21,6 +21,7 @@ export interface Writer {
   readonly user: string;
   readonly command: string;
   readonly checkout: Checkout | undefined;
+  readonly job?: CiJob | undefined;
   /** Names the run if it has no lock. */
   readonly id: string;
 }
@@ -34,11 +35,19 @@ export async function findWriter(
   if (intent === undefined || store.notePlace === undefined || (await declinesRecovery(project))) return undefined;
   const { command, planned } = intent;
   const { id, who: user } = newLockInfo(command, project.dialect);
-  return { id, user, command, checkout: planned ? planned.checkout : await checkoutOf(project) };
+  const job = findCiJob(project.env);
+  const checkout = planned ? planned.checkout : ((await checkoutOf(project)) ?? checkoutOfJob(job));
+  return { id, user, command, checkout, job };
 }
 
-export function noteOf({ id, user, command, checkout }: Writer, lockId = id): string {
-  return encodeNote({ run: lockId, user, command, ...checkout });
+/** The job that a lock names. Without a writer, as in a plan that is only shown, Git is not asked for the commit. */
+export function jobOfLock(env: ProcessEnvironment, writer: Writer | undefined): LockJob {
+  const job = findCiJob(env);
+  return { ...job, commit: writer?.checkout?.commit ?? job?.commit };
+}
+
+export function noteOf({ id, user, command, checkout, job }: Writer, lockId = id): string {
+  return encodeNote({ run: lockId, user, command, ...checkout, jobUrl: job?.url, actor: job?.actor });
 }
 
 /** `store`, whose writes carry the note if it keeps one in metadata. */
@@ -51,6 +60,11 @@ export function withNotes(
   return overrideStore(store, {
     write: (snapshot, details) => store.write(snapshot, details && { ...details, note: noteOf(writer, lockId?.()) }),
   });
+}
+
+/** A job's image may lack Git. */
+function checkoutOfJob(job: CiJob | undefined): Checkout | undefined {
+  return job?.commit === undefined ? undefined : { commit: job.commit, isDirty: false };
 }
 
 const gitTimeoutMs = 10_000;

@@ -1,13 +1,15 @@
-import { type Author, type LockInfo, noteInInfo } from "@landform/state";
+import { type Author, isFreeze, jobInInfo, type LockInfo, noteInInfo } from "@landform/state";
 
-/** A plan holds a lock, but writes nothing. */
-export function mayWrite({ operation }: LockInfo): boolean {
-  return operation !== "OperationTypePlan";
+/** A plan holds a lock, but writes nothing. What is written during a freeze is written without a lock, by anybody. */
+export function mayWrite(lock: LockInfo): boolean {
+  return lock.operation !== "OperationTypePlan" && !isFreeze(lock);
 }
 
 export function authorOfLock({ who, operation, info }: LockInfo): Author {
-  const { command = commandOfOperation(operation), commit, isDirty } = noteInInfo(info) ?? {};
-  return { source: "lock", user: who, command, commit, isDirty };
+  const { url: jobUrl, actor, commit: commitOfJob } = jobInInfo(info);
+  const note = noteInInfo(info);
+  const { command = commandOfOperation(operation), isDirty } = note ?? {};
+  return { source: "lock", user: who, command, commit: note ? note.commit : commitOfJob, isDirty, jobUrl, actor };
 }
 
 /** `apply` for `OperationTypeApply`, and `state mv` for `state-mv`. */

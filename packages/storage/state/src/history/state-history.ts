@@ -51,6 +51,10 @@ export interface Author {
   readonly commit?: string | undefined;
   /** Tracked files had uncommitted changes. */
   readonly isDirty?: boolean | undefined;
+  /** The page of the CI job. */
+  readonly jobUrl?: string | undefined;
+  /** The account that started the CI job. */
+  readonly actor?: string | undefined;
   /** The ID of a server's run. */
   readonly run?: string | undefined;
 }

@@ -19,6 +19,26 @@ it("cuts only the name to stay under 512 bytes", () => {
   expect(decodeNote(encoded)).toEqual({ ...note, user: expect.stringMatching(/^𠮷+…$/u) });
 });
 
+it("keeps a job whole, cuts long names for it, and leaves out a URL that cannot fit", () => {
+  const withJob = { ...note, jobUrl: "https://ci.test/team/infra/actions/runs/9", actor: "Ana Lima" };
+  const long = "a".repeat(600);
+  const cut = expect.stringMatching(/^a{24,}…$/);
+  for (const [given, want] of [
+    [withJob, withJob],
+    [
+      { ...withJob, user: long, actor: long },
+      { ...withJob, user: cut, actor: cut },
+    ],
+    [
+      { ...withJob, jobUrl: `https://ci.test/${long}` },
+      { ...note, actor: "Ana Lima" },
+    ],
+  ]) {
+    expect(encodeNote(given)).toMatch(/^[!-~]{1,511}$/);
+    expect(decodeNote(encodeNote(given))).toEqual(want);
+  }
+});
+
 it("reads its first format, and nothing else", () => {
   expect(decodeNote("v=1&run=r&user=a%40b&command=apply")).toEqual({ run: "r", user: "a@b", command: "apply" });
   for (const text of [undefined, "", "%", "v=2&run=r&user=a&command=apply", "v=1&user=a&command=apply"])

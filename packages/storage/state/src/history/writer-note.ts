@@ -1,3 +1,5 @@
+import { wordsOfInfo } from "../lock-purpose.js";
+
 /** Who made a write. It is stored beside a state, and never holds a command's arguments. */
 export interface WriterNote {
   /** The same in all writes of one run: the ID of its lock, if it has one. */
@@ -8,6 +10,10 @@ export interface WriterNote {
   readonly commit?: string | undefined;
   /** Tracked files had uncommitted changes. */
   readonly isDirty?: boolean | undefined;
+  /** The page of the CI job. */
+  readonly jobUrl?: string | undefined;
+  /** The account that started the CI job. */
+  readonly actor?: string | undefined;
 }
 
 /** The name of the object metadata that holds a note, without the service's prefix. */
@@ -17,29 +23,51 @@ const formatVersion = "1";
 const longestNote = 511;
 const labelInLock = `${noteMetadataName}:`;
 
-/** ASCII without spaces, and under 512 bytes. A user name that does not fit is cut, and ends in an ellipsis. */
-export function encodeNote({ run, user, command, commit, isDirty }: WriterNote): string {
-  const encode = (name: string) =>
-    new URLSearchParams({
-      v: formatVersion,
-      run,
-      user: name,
-      command,
-      ...(commit !== undefined && { commit }),
-      ...(isDirty === true && { dirty: "1" }),
-    }).toString();
-  const characters = [...user].slice(0, longestNote);
-  let note = encode(user);
-  while (note.length > longestNote && characters.pop() !== undefined) note = encode(`${characters.join("")}…`);
-  return note;
+/** A URL is left out if the names would have to be shorter than this to make room for it. */
+const shortestNameBesideUrl = 24;
+
+/** ASCII without spaces, and under 512 bytes. A name that does not fit is cut, and ends in an ellipsis. A URL is never cut. */
+export function encodeNote(note: WriterNote): string {
+  const { user, actor, jobUrl } = note;
+  const shortest = jobUrl === undefined ? 0 : shortestNameBesideUrl;
+  for (let length = longestNote; ; length--) {
+    const encoded = encodeWhole({ ...note, user: cut(user, length), actor: actor && cut(actor, length) });
+    if (encoded.length <= longestNote || length === 0) return encoded;
+    if (length === shortest) return encodeNote({ ...note, jobUrl: undefined });
+  }
+}
+
+function encodeWhole({ run, user, command, commit, isDirty, jobUrl, actor }: WriterNote): string {
+  return new URLSearchParams({
+    v: formatVersion,
+    run,
+    user,
+    command,
+    ...(commit !== undefined && { commit }),
+    ...(isDirty === true && { dirty: "1" }),
+    ...(jobUrl !== undefined && { job: jobUrl }),
+    ...(actor !== undefined && { actor }),
+  }).toString();
+}
+
+function cut(name: string, length: number): string {
+  const characters = [...name];
+  return characters.length <= length ? name : `${characters.slice(0, length).join("")}…`;
 }
 
 /** Undefined for anything but a note of this format. */
 export function decodeNote(text: string | undefined): WriterNote | undefined {
-  const fields = new URLSearchParams(text);
-  const [run, user, command, commit] = ["run", "user", "command", "commit"].map((name) => fields.get(name));
-  if (fields.get("v") !== formatVersion || !run || !user || !command) return undefined;
-  return { run, user, command, ...(commit && { commit }), ...(fields.has("dirty") && { isDirty: true }) };
+  const { v, run, user, command, commit, dirty, job, actor } = Object.fromEntries(new URLSearchParams(text));
+  if (v !== formatVersion || !run || !user || !command) return undefined;
+  return {
+    run,
+    user,
+    command,
+    ...(commit && { commit }),
+    ...(dirty !== undefined && { isDirty: true }),
+    ...(job && { jobUrl: job }),
+    ...(actor && { actor }),
+  };
 }
 
 /** A lock's `Info` with an encoded note at its end. */
@@ -48,6 +76,6 @@ export function infoWithNote(info: string, note: string): string {
 }
 
 export function noteInInfo(info: string): WriterNote | undefined {
-  const word = info.split(" ").find((each) => each.startsWith(labelInLock));
+  const word = wordsOfInfo(info).find((each) => each.startsWith(labelInLock));
   return decodeNote(word?.slice(labelInLock.length));
 }

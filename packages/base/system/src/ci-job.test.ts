@@ -1,0 +1,61 @@
+import { expect, it } from "vitest";
+import { findCiJob } from "./ci-job.js";
+
+const commit = "c".repeat(40);
+const actions = {
+  GITHUB_ACTIONS: "true",
+  GITHUB_SERVER_URL: "https://forge.test/",
+  GITHUB_REPOSITORY: "team/infra",
+  GITHUB_RUN_ID: "900",
+  GITHUB_RUN_NUMBER: "7",
+  GITHUB_ACTOR: "ana",
+  GITHUB_SHA: commit,
+};
+const page = "https://ci.test/job/9";
+
+it.each([
+  ["GitHub", actions, "https://forge.test/team/infra/actions/runs/900"],
+  ["Gitea", { ...actions, GITEA_ACTIONS: "true" }, "https://forge.test/team/infra/actions/runs/7"],
+  ["GitLab", { GITLAB_CI: "true", CI_JOB_URL: page, GITLAB_USER_LOGIN: "ana", CI_COMMIT_SHA: commit }, page],
+  [
+    "Jenkins",
+    { JENKINS_URL: "https://ci.test", BUILD_URL: `${page}/`, BUILD_USER_ID: "ana", GIT_COMMIT: commit },
+    page,
+  ],
+  ["CircleCI", { CIRCLECI: "true", CIRCLE_BUILD_URL: page, CIRCLE_USERNAME: "ana", CIRCLE_SHA1: commit }, page],
+  [
+    "Buildkite",
+    { BUILDKITE: "true", BUILDKITE_BUILD_URL: page, BUILDKITE_BUILD_CREATOR: "ana", BUILDKITE_COMMIT: commit },
+    page,
+  ],
+  [
+    "Azure Pipelines",
+    {
+      TF_BUILD: "True",
+      SYSTEM_COLLECTIONURI: "https://ci.test/team/",
+      SYSTEM_TEAMPROJECTID: "p1",
+      BUILD_BUILDID: "9",
+      BUILD_REQUESTEDFOR: "ana",
+      BUILD_SOURCEVERSION: commit,
+    },
+    "https://ci.test/team/p1/_build/results?buildId=9",
+  ],
+])("finds a job of %s", (_, env, url) => {
+  expect(findCiJob(env)).toEqual({ url, actor: "ana", commit });
+});
+
+it.each([
+  ["https://bot:secret@ci.test/job/9?token=secret#secret", page],
+  ["https://ci.test/a b\u001b[2J", "https://ci.test/a%20b%1B[2J"],
+  ["bot:secret@ci.test/job/9", undefined],
+  ["javascript:alert(1)", undefined],
+  [`${page}/${"x".repeat(1000)}`, undefined],
+])("keeps only the page of the URL %#", (given, url) => {
+  expect(findCiJob({ GITLAB_CI: "true", CI_JOB_URL: given })?.url).toBe(url);
+});
+
+it("leaves out what is missing or invalid, and escapes the actor", () => {
+  expect(findCiJob({ CI: "true", GITHUB_ACTOR: "ana" })).toBeUndefined();
+  const env = { ...actions, GITHUB_RUN_ID: "", GITHUB_SHA: "0".repeat(40), GITHUB_ACTOR: "a\n\u001bb" };
+  expect(findCiJob(env)).toEqual({ actor: "a\\n\\x1bb" });
+});
