@@ -8,6 +8,7 @@ type Read = (file: string, replacements?: Readonly<Record<string, string>>) => P
 
 const jitiFile = "vendor.jiti.cjs";
 const esbuildFile = "vendor.esbuild.cjs";
+const wasmFile = "vendor.esbuild-service.wasm.br";
 
 /** The file in `dist` that stands for each package. */
 export const toolFiles: ReadonlyMap<string, string> = new Map([
@@ -48,7 +49,11 @@ var unusedCommandAndArgs = () => {`,
     [typeScriptFile]: await minified(
       await read("../packages/base/typescript-loader/node_modules/typescript/lib/typescript.js"),
     ),
-    "vendor.esbuild-service.cjs": await esbuildService(root, read),
+    "vendor.esbuild-service.cjs": await esbuildService(read),
+    [wasmFile]: brotliCompressSync(await readFile(path.join(root, "node_modules", "esbuild-wasm", "esbuild.wasm")), {
+      // A higher quality takes five times as long, and saves 3%.
+      params: { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 },
+    }),
   };
   for (const [name, code] of Object.entries(files)) await writeFile(path.join(outdir, name), code);
   return sources;
@@ -63,12 +68,10 @@ async function minified(source: string): Promise<string> {
   return code;
 }
 
-/** esbuild's program, with Go's runtime and the compressed WebAssembly in the same file. */
-async function esbuildService(root: string, read: Read): Promise<string> {
-  const wasm = brotliCompressSync(await readFile(path.join(root, "node_modules", "esbuild-wasm", "esbuild.wasm")), {
-    // A higher quality takes five times as long, and saves 3%.
-    params: { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 },
-  });
+/** esbuild's program, with Go's runtime in the same file. The WebAssembly lies beside it, or inside the executable. */
+async function esbuildService(read: Read): Promise<string> {
+  const wasm = `globalThis[Symbol.for("landform.executable")]?.readAsset("dist/${wasmFile}")
+  ?? fs.readFileSync(path.join(__dirname, "${wasmFile}"))`;
   const runtime = await read("esbuild-wasm/wasm_exec_node.js", {
     'require("./wasm_exec");': await read("esbuild-wasm/wasm_exec.js"),
     "fs.readFileSync(process.argv[2])": "wasm",
@@ -77,6 +80,6 @@ async function esbuildService(root: string, read: Read): Promise<string> {
     "#!/usr/bin/env node": "",
     "fs.readFileSync(wasm_exec_node, 'utf8')": JSON.stringify(runtime),
     "new Function('require', 'WebAssembly', code)": `new Function('wasm', 'require', 'WebAssembly', code)
-  .bind(undefined, require('zlib').brotliDecompressSync(Buffer.from('${wasm.toString("base64")}', 'base64')))`,
+  .bind(undefined, require('zlib').brotliDecompressSync(${wasm}))`,
   });
 }

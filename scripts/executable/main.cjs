@@ -16,6 +16,7 @@ let unpacked;
 // packages/base/system/src/installation.ts and scripts/copy-tools.ts read this.
 globalThis[Symbol.for("landform.executable")] = {
   file: process.execPath,
+  readAsset,
   unpackLibrary: () => (unpacked ??= unpackLibrary(build)),
 };
 
