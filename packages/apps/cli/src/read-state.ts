@@ -80,13 +80,19 @@ function foundState(
 }
 
 /** Open the state without a lock. Notices go to standard error, because programs read the output of such commands. */
-export async function openToRead(context: CommandContext, project: Project, statePath?: string) {
+export async function openToRead(
+  context: CommandContext,
+  project: Project,
+  statePath?: string,
+  { acceptsDamage = false } = {},
+) {
   const onNotice = showNotice({ ...context, printsDocument: true });
   const opened = await StateSession.open(project, {
     onNotice,
+    acceptsDamage,
     ...(statePath !== undefined && { local: { statePath } }),
   });
-  if (opened.value && isReadOnlyMode(context.env)) await findReceivedSecrets(project, opened.value.manager.state);
+  if (opened.value && isReadOnlyMode(context.env)) await findReceivedSecrets(project, opened.value.latestState);
   return opened;
 }
 

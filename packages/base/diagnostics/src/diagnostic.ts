@@ -150,6 +150,8 @@ export type DiagnosticExtra =
   | { readonly kind: "lockHeld"; readonly id: string; readonly who: string }
   /** A write was refused because the stored state is newer than the one that the run read. */
   | { readonly kind: "stateConflict" }
+  /** The stored bytes are no state, or contradict their checksum. */
+  | { readonly kind: "damagedState" }
   /** The server does not let this token read the state. */
   | { readonly kind: "stateForbidden" }
   /** The run no longer holds the state lock, the backend stopped answering, or a journal could not be written or read. */

@@ -1,9 +1,21 @@
-import type { Diagnostic } from "@landform/diagnostics";
-import type { StoreResult } from "@landform/state";
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { asDamage, type ReadOptions, type StoreResult } from "@landform/state";
 
 /** Why a state can't be read from where it is kept, in the words of the reference tools. */
 export function loadingProblem(message: string): Diagnostic {
   return { severity: "error", summary: `error loading state: ${message}`, detail: "" };
+}
+
+/** The result of a read for which the store itself has found that `bytes` are damaged. */
+export function damagedRead(
+  bytes: Uint8Array | undefined,
+  message: string,
+  options: ReadOptions | undefined,
+): WithDiagnostics<Uint8Array | undefined> {
+  return {
+    value: options?.acceptsDamage === true ? bytes : undefined,
+    diagnostics: [asDamage(loadingProblem(message))],
+  };
 }
 
 /** Why a state can't be written. */

@@ -80,7 +80,9 @@ describe("StateManager with encryption", () => {
 
   it("says why it can't read, and has no state then", async () => {
     const manager = new StateManager(storeOf("bad", true), terraformDialect, undefined, marking);
-    expect(await manager.refresh()).toEqual([{ severity: "error", summary: "decryption failed", detail: "" }]);
+    expect(await manager.refresh()).toEqual([
+      { severity: "error", summary: "decryption failed", detail: "", extra: { kind: "damagedState" } },
+    ]);
     expect(manager.exists).toBe(false);
   });
 });

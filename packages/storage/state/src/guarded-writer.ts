@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { isDamage } from "./damage.js";
 import type { StateFile } from "./state.js";
 import type { SnapshotDetails, StateStore } from "./state-store.js";
 import { statesEqual } from "./states-equal.js";
@@ -17,16 +18,20 @@ export class GuardedWriter {
   /** The snapshot last read or written, and those of failed writes since, which may have been stored all the same. */
   #own: StateFile[];
   #ownBytes: Uint8Array | undefined;
+  /** Until the damaged bytes that this run has read are replaced. */
+  #acceptsDamage: boolean;
   /** Final, because reading the other snapshot makes it the one that a conditional write would replace. */
   #conflict: Diagnostic | undefined;
   /** The serial of a snapshot that another run recovered from this run's journal, taking it for dead. */
   #recoveredSerial = -1;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(store: StateStore, decode: Decode, read?: { readonly file: StateFile; readonly bytes: Uint8Array }) {
+  /** `read` has no `file` if its bytes are damaged. */
+  constructor(store: StateStore, decode: Decode, read?: { readonly file?: StateFile; readonly bytes: Uint8Array }) {
     this.#store = store;
     this.#decode = decode;
-    this.#own = read === undefined ? [] : [read.file];
+    this.#own = read?.file === undefined ? [] : [read.file];
+    this.#acceptsDamage = read !== undefined && read.file === undefined;
     this.#ownBytes = read?.bytes;
   }
 
@@ -53,6 +58,7 @@ export class GuardedWriter {
       if (typeof diagnostics === "number" || hasErrors(diagnostics)) return diagnostics;
       this.#own = [details.file];
       this.#ownBytes = bytes;
+      this.#acceptsDamage = false;
       return diagnostics;
     });
   }
@@ -72,8 +78,9 @@ export class GuardedWriter {
 
   async #readOwn(): Promise<WithDiagnostics<Uint8Array | undefined>> {
     if (this.#conflict !== undefined) return { value: undefined, diagnostics: [this.#conflict] };
-    const { value, diagnostics } = await this.#store.read();
-    if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
+    const { value, diagnostics } = await this.#store.read(this.#acceptsDamage ? { acceptsDamage: true } : undefined);
+    if (hasErrors(diagnostics.filter((each) => !this.#acceptsDamage || !isDamage(each))))
+      return { value: undefined, diagnostics };
     if (value === undefined || value.length === 0) return { value: undefined, diagnostics: [] };
     if (this.#ownBytes !== undefined && Buffer.compare(value, this.#ownBytes) === 0) return { value, diagnostics: [] };
     const stored = await this.#decode(value);

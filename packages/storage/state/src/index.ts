@@ -1,3 +1,4 @@
+export { asDamage, type Damage, isDamage } from "./damage.js";
 export { newDeposedKey } from "./deposed-key.js";
 export {
   contentDigest,
@@ -98,6 +99,7 @@ export {
   type LockAttempt,
   type LockStatus,
   maxSideObjectBytes,
+  type ReadOptions,
   type SideObjects,
   type SnapshotDetails,
   type StateLocking,

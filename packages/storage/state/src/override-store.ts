@@ -5,7 +5,7 @@ export function overrideStore(
   store: StateStore,
   overrides: Partial<Pick<StateStore, "read" | "write" | "locking" | "sideObjects" | "history">>,
 ): StateStore {
-  const { locking, sideObjects, versions, history, notePlace, writeBackup, checkWritable, checkUse } = store;
+  const { locking, sideObjects, versions, history, versionId, notePlace, writeBackup, checkWritable, checkUse } = store;
   return {
     writesUnchanged: store.writesUnchanged,
     isRateLimited: store.isRateLimited === true,
@@ -25,6 +25,7 @@ export function overrideStore(
     ...(sideObjects && { sideObjects }),
     ...(versions && { versions }),
     ...(history && { history }),
+    ...(versionId && { versionId: versionId.bind(store) }),
     ...(notePlace && { notePlace }),
     ...overrides,
   };

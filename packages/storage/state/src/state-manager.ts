@@ -1,6 +1,7 @@
-import { type Diagnostic, hasErrors, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type Log, noBytes, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { checkImport } from "./check-import.js";
+import { type Damage, isDamage } from "./damage.js";
 import { GuardedWriter } from "./guarded-writer.js";
 import type { CarriedJournal } from "./journal/carried-journal.js";
 import {
@@ -55,6 +56,7 @@ export class StateManager {
   #isForced = false;
   /** As in the store; undefined when there is nothing. */
   #stored: StateFile | undefined;
+  #damage: Damage | undefined;
   #wasCompact = false;
   #storedBytes = 0;
   #current: StateFile | undefined;
@@ -81,11 +83,18 @@ export class StateManager {
     this.#guard = this.#newGuard();
   }
 
-  /** Read the latest snapshot and forget changes that are not persisted. On errors the state is empty. */
-  async refresh(): Promise<readonly Diagnostic[]> {
-    const { value: stored, diagnostics } = await this.#store.read();
+  /**
+   * Read the latest snapshot and forget changes that are not persisted. On errors the state is empty. With `acceptsDamage`,
+   * a damaged snapshot is no error: it counts as none, and `damage` describes it.
+   */
+  async refresh({ acceptsDamage = false } = {}): Promise<readonly Diagnostic[]> {
+    const { value: stored, diagnostics } = await this.#store.read(acceptsDamage ? { acceptsDamage } : undefined);
     const read = await decodeSnapshot(stored, this.#dialect, this.#encryption);
-    this.#stored = read.value?.file;
+    const problems = [...diagnostics, ...read.diagnostics];
+    const errors = problems.filter(({ severity }) => severity === "error");
+    const isDamaged = acceptsDamage && errors.length > 0 && errors.every(isDamage);
+    this.#damage = isDamaged ? { bytes: stored ?? noBytes, problems: errors, file: read.value?.file } : undefined;
+    this.#stored = errors.length === 0 ? read.value?.file : undefined;
     this.#storedBytes = stored?.length ?? 0;
     this.#wasCompact = new TextDecoder().decode(stored?.subarray(0, 2)) === '{"';
     this.#isOldEncryption = read.value?.isOldEncryption ?? false;
@@ -97,13 +106,19 @@ export class StateManager {
     this.#unsaved = this.#stored;
     const isCurrent = this.#encryption === undefined && this.#stored?.terraformVersion === this.#dialect.version;
     this.#unsavedBytes = isCurrent && this.#store.writeBackup !== undefined ? stored : undefined;
-    return [...diagnostics, ...read.diagnostics];
+    return isDamaged ? [] : problems;
+  }
+
+  /** What `refresh` has accepted in place of a snapshot, until that is replaced. */
+  get damage(): Damage | undefined {
+    return this.#damage;
   }
 
   #newGuard(bytes?: Uint8Array): GuardedWriter | undefined {
     if (this.#store.writesUnchanged) return undefined;
     const decode = async (stored: Uint8Array) => (await this.decode(stored)).value;
-    return new GuardedWriter(this.#store, decode, this.#stored && bytes && { file: this.#stored, bytes });
+    const read = this.#stored && bytes && { file: this.#stored, bytes };
+    return new GuardedWriter(this.#store, decode, read ?? (this.#damage && { bytes: this.#damage.bytes }));
   }
 
   /** Decrypt and parse a snapshot as this manager stores them. */
@@ -265,6 +280,7 @@ export class StateManager {
     this.#isOldEncryption = false;
     this.#isForced = false;
     this.#stored = next;
+    this.#damage = undefined;
     this.#storedBytes = encrypted.length;
     return [...unstorableOutputs(next.state), ...diagnostics];
   }

@@ -5,11 +5,8 @@ import type { StateFile } from "./state.js";
 
 /** Where the snapshots of one workspace are kept. One instance serves one run. */
 export interface StateStore {
-  /**
-   * The latest snapshot as stored; undefined or empty when there is none. With `onlyForWriter`, a store may give an excerpt
-   * that only shows which tool has written it.
-   */
-  read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>>;
+  /** The latest snapshot as stored; undefined or empty when there is none. */
+  read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>>;
   /** Replace the snapshot atomically and durably. After an error the old one remains. */
   write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]>;
   /**
@@ -23,6 +20,8 @@ export interface StateStore {
   readonly versions?: StateVersions;
   /** Only in stores whose backend can keep earlier versions. Unlike `versions`, no run relies on it. */
   readonly history?: StateHistory | undefined;
+  /** The ID in `history` of the snapshot that was last read or written, if the service has said it. */
+  readonly versionId?: (() => string | undefined) | undefined;
   /** Where a run notes who it is: in `SnapshotDetails.note`, or in its lock's `Info`. Other stores get no note. */
   readonly notePlace?: "metadata" | "lock" | undefined;
   /** Report, without changing anything, what would make `write` or `writeBackup` fail. Only in stores that can tell. */
@@ -44,6 +43,16 @@ export interface StateStore {
   readonly isRateLimited?: boolean;
   /** Only in stores whose workspaces restrict how they are used. An error forbids the use. */
   checkUse?(use: StateUse): readonly Diagnostic[];
+}
+
+export interface ReadOptions {
+  /** The store may give an excerpt that only shows which tool has written the snapshot. */
+  readonly onlyForWriter?: boolean;
+  /**
+   * If the store itself finds damage, such as a wrong checksum, it does not wait for a repair. It gives the bytes that it
+   * has along with its error, which is marked by `asDamage`.
+   */
+  readonly acceptsDamage?: boolean;
 }
 
 /** For servers that keep metadata beside a snapshot. */

@@ -1,5 +1,6 @@
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { asDamage, mayBeForeignState } from "./damage.js";
 import { readCarriedJournal, withCarriedJournal } from "./journal/carried-journal-json.js";
 import { readStateFile } from "./read-state-file.js";
 import type { StateFile } from "./state.js";
@@ -20,13 +21,21 @@ export async function decodeSnapshot(
 ): Promise<WithDiagnostics<DecodedSnapshot | undefined>> {
   if (stored === undefined || stored.length === 0) return { value: undefined, diagnostics: [] };
   const decrypted = (await encryption?.decrypt(stored)) ?? { plain: stored, isCurrent: true };
-  if (isEncryptionProblem(decrypted)) return { value: undefined, diagnostics: encryptionErrors(decrypted) };
+  if (isEncryptionProblem(decrypted)) {
+    const isPlainState = readStateFile(stored, dialect).value !== undefined;
+    const errors = encryptionErrors(decrypted);
+    return isPlainState ? { value: undefined, diagnostics: errors } : undecodable(stored, errors);
+  }
   const { value: file, diagnostics } = readStateFile(decrypted.plain, dialect);
-  if (file === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics };
+  if (file === undefined || hasErrors(diagnostics)) return undecodable(decrypted.plain, diagnostics);
   const isOldEncryption = !decrypted.isCurrent;
   const journal = readCarriedJournal(decrypted.plain);
   if (journal === "unreadable") return { value: { file, isOldEncryption }, diagnostics: [...diagnostics, unreadable] };
   return { value: { file: journal === undefined ? file : { ...file, journal }, isOldEncryption }, diagnostics };
+}
+
+function undecodable(bytes: Uint8Array, problems: readonly Diagnostic[]): WithDiagnostics<undefined> {
+  return { value: undefined, diagnostics: mayBeForeignState(bytes) ? problems : problems.map(asDamage) };
 }
 
 /** The bytes to store. `layout` is that of the envelope around an encrypted snapshot. */

@@ -59,6 +59,8 @@ async function lastChange(reader: VersionReader): Promise<WithDiagnostics<Pair |
   for await (const step of walkHistory(reader, usualLimit)) {
     if (step.kind !== "done") return { value: undefined, diagnostics: [step.problem] };
     const { version, previous, differences } = step.value;
+    // The warning about a damaged state has named the version that stands in for it.
+    if (version.unreadable !== undefined && unchanged === undefined && reader.session.lastReadable) continue;
     if (differences?.length !== 0) return { value: { version, previous }, diagnostics: [] };
     unchanged = { version: unchanged?.version ?? version, previous };
   }
@@ -73,7 +75,7 @@ async function namedPair(
   const previous = await findVersion(reader, from);
   if (previous.kind !== "done") return { value: undefined, diagnostics: [previous.problem] };
   if (to === undefined) {
-    const value = reader.session.manager.exists ? { previous: previous.value, version: reader.current } : undefined;
+    const value = reader.session.latest ? { previous: previous.value, version: reader.current } : undefined;
     return { value, diagnostics: [] };
   }
   const version = await findVersion(reader, to);

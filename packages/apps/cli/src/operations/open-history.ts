@@ -1,5 +1,5 @@
 import { findReceivedSecrets } from "@landform/project";
-import { VersionReader } from "@landform/project/history";
+import { damageWarnings, VersionReader } from "@landform/project/history";
 import { isReadOnlyMode } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { followingSecrets } from "../follow-secrets.js";
@@ -17,10 +17,11 @@ export async function withHistory(
   if (opened === undefined) return 1;
   // An earlier version may have read a remote state that the code has dropped since.
   const project = await followingSecrets(opened, { always: true });
-  const { value: session, diagnostics } = await openToRead(context, project, statePath);
+  const { value: session, diagnostics } = await openToRead(context, project, statePath, { acceptsDamage: true });
   const problems = [...diagnostics, ...(session?.journalWarnings ?? [])];
   if (report(context, problems, { sources: project.lookup }) || session === undefined) return 1;
-  if (!isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.manager.state);
+  if (!isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.latestState);
+  report(context, damageWarnings(project, session));
   const reader = new VersionReader(project, session);
   return withHistoryStatus(context, reader.progress, () => use(reader));
 }

@@ -1,3 +1,4 @@
+export { damageWarnings } from "./damage-warnings.js";
 export { findVersion } from "./find-version.js";
 export { viewerFor } from "./known-secrets.js";
 export { type ReadVersion, VersionReader } from "./version-reader.js";

@@ -39,7 +39,7 @@ export async function viewerFor(
     hidesAll,
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
-    pathsOf: markedToday(project, schemas, session.manager.state),
+    pathsOf: markedToday(project, schemas, session.latestState),
     isInSchema({ provider, instance }, name) {
       const block = schemas.blockOf(provider, instance.resource);
       return block !== undefined && (block.attributes.has(name) || block.blockTypes.has(name));

@@ -19,6 +19,7 @@ export class VersionReader {
   readonly project: Project;
   readonly session: StateSession;
   readonly history: History;
+  /** The stored state, or the newest readable version if that is damaged or missing. */
   readonly current: ReadVersion & { readonly contents: StateContents };
   readonly progress = { versions: 0, bytes: 0 };
   readonly #record: MarksRecord;
@@ -29,8 +30,9 @@ export class VersionReader {
     this.session = session;
     this.history = session.history ?? noHistory(backendBlock(project)?.type ?? "local");
     this.#record = decodeRecord(session.marks.text);
-    const { stored, storedBytes } = session.manager;
-    this.current = { id: "current", size: storedBytes, serial: stored?.serial, contents: this.#contentsOf(stored) };
+    const { latest, lastReadable, manager } = session;
+    const stored = { id: "current", size: manager.storedBytes, serial: latest?.serial };
+    this.current = { ...(lastReadable?.version ?? stored), contents: this.#contentsOf(latest) };
   }
 
   /** The value is undefined if there is no such version. */

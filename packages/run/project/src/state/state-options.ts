@@ -17,6 +17,8 @@ export interface StateOptions extends CopyOptions {
   readonly intent?: WriteIntent | undefined;
   /** The caller only shows what it would change, which read-only mode allows. */
   readonly isDryRun?: boolean;
+  /** The caller reads or restores earlier versions, so a damaged state opens as none. See `StateManager.damage`. */
+  readonly acceptsDamage?: boolean;
   /** `false`: leave all journals as they are. */
   readonly recovers?: false;
   /** Look for the journals that earlier runs have left in side objects, even with `recovery = false`. */
@@ -33,6 +35,10 @@ export interface StateOptions extends CopyOptions {
    * they are among the diagnostics of `open`, `save` or `close`.
    */
   readonly onNotice?: (warning: Diagnostic) => void;
+}
+
+export function mayWrite({ lock, writesUnlocked }: StateOptions): boolean {
+  return lock !== undefined || writesUnlocked === true;
 }
 
 /** Read-only mode takes no lock, and recovers only in memory. Undefined if the state is opened to be changed. */

@@ -9,41 +9,33 @@ import {
   StateManager,
   type StateStore,
   type StateUse,
-  type StoreResult,
-  unknownCreatesIn,
 } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
+import { withoutCreatingWorkspace } from "../backend/missing-workspace.js";
 import { readMarksInto } from "../marks/keep-marks.js";
 import type { Project } from "../project.js";
-import type { Assessment } from "./assess-journals.js";
 import { keepErroredState, type SavedState } from "./errored-state.js";
-import { hasTravellingJournal, journalFiles, journalStatus } from "./find-journal.js";
+import { journalFiles } from "./find-journal.js";
 import { HeldLock, lockLost } from "./held-lock.js";
 import { ignoredTofuFiles, isStateOfOpenTofu } from "./ignored-tofu-files.js";
 import { unreadJournal } from "./interrupted-run.js";
-import { type BatchList, batchesIn, listBatches, listSideObjects } from "./journal-batches.js";
+import { batchesIn, listBatches } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
+import { findLastReadable, type LastReadable, withRestoreAdvice } from "./last-readable.js";
 import { type History, localHistory } from "./local-history.js";
 import { marksFile } from "./marks-store.js";
 import { type OpenedStore, openStore, usableEncryption } from "./open-store.js";
-import {
-  hasRemoteJournal,
-  type RecoveredState,
-  type Recovery,
-  type RecoveryResult,
-  readReminders,
-  recoverInMemory,
-  recoverState,
-} from "./recover-state.js";
+import type { RecoveredState, Recovery } from "./recover-state.js";
 import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
 import { saveWithMarks } from "./save-with-marks.js";
 import { SessionCopies, withoutImpliedBackup } from "./session-copies.js";
 import { type MarkedFile, SessionMarks } from "./session-marks.js";
+import { SessionRecovery } from "./session-recovery.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
-import { readOnlyOptions, type StateOptions } from "./state-options.js";
-import { createsToRecord, type UnknownCreate, unknownCreate, unknownCreatesOf } from "./unknown-creates.js";
+import { mayWrite, readOnlyOptions, type StateOptions } from "./state-options.js";
+import type { UnknownCreate } from "./unknown-creates.js";
 import { findWriter, jobOfLock, type Writer, withNotes } from "./writer.js";
 
 interface SessionParts extends OpenedStore {
@@ -67,6 +59,7 @@ export class StateSession {
   readonly #parts: SessionParts;
   readonly #store: StateStore;
   readonly #snapshots: SnapshotWriter;
+  readonly #recovery: SessionRecovery;
   /** Warnings that wait for the next result, because there is no `onNotice`. */
   readonly #notices: Diagnostic[];
   readonly #notify: Notify;
@@ -75,12 +68,7 @@ export class StateSession {
   #journal: RunJournal | undefined;
   /** The side objects can be listed, so a later run would find a journal in them. */
   #hasSideObjects = false;
-  #recovery: RecoveredState | undefined;
-  /** What the journals said, if this session has recovered them. */
-  #found: Assessment | undefined;
-  /** The journal of another run that this session has not recovered. */
-  #unreadJournal: "none" | "active" | "abandoned" = "none";
-  #journalWarnings: readonly Diagnostic[] = [];
+  #lastReadable: LastReadable | undefined;
   /** The warnings about journals and records that this session cannot use. They stop an apply. */
   #unusable: readonly Diagnostic[] = [];
   /** The last call of `save` since the current apply began. It follows all earlier ones. */
@@ -104,6 +92,7 @@ export class StateSession {
     this.#store = store.writesUnchanged ? store : overrideStore(store, { write });
     this.manager = new StateManager(this.#store, dialect, log, encryption.state);
     this.copies = new SessionCopies(parts, this.manager);
+    this.#recovery = new SessionRecovery({ ...parts, store: this.#store }, this.manager);
     this.marks = new SessionMarks({ target, encryption: encryption.state }, settings.remoteJournal === "auto");
     this.#snapshots = new SnapshotWriter(this.manager, this.#store, {
       dialect,
@@ -126,7 +115,9 @@ export class StateSession {
     if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
     const notices: Diagnostic[] = [];
     const storeOptions = settings.stateCopies === "off" ? withoutImpliedBackup(options) : options;
-    const opened = await openStore({ ...project, onNotice: notifier(options, notices) }, storeOptions);
+    // An empty state that creates the workspace would hide that its state is missing.
+    const owner = options.acceptsDamage === true ? withoutCreatingWorkspace(project) : project;
+    const opened = await openStore({ ...owner, onNotice: notifier(options, notices) }, storeOptions);
     if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
     const writer = await findWriter(project, opened.value.store, options.intent);
     const parts = { project, options, settings, encryption: encryption.value, writer, ...opened.value };
@@ -137,9 +128,12 @@ export class StateSession {
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
-      return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+      return {
+        value: undefined,
+        diagnostics: [...withRestoreAdvice(readProblems, project.dialect), ...(await session.close())],
+      };
     session.marks.begin(session.manager.stored);
-    const { lineage = "", serial = 0 } = session.manager.stored ?? {};
+    const { lineage = "", serial = 0 } = session.latest ?? {};
     await readMarksInto(project, { marks: session.marks.text, lineage, serial });
     session.#unusable = readProblems.filter(({ extra }) => extra?.kind === "unusableJournal");
     return {
@@ -155,22 +149,22 @@ export class StateSession {
 
   /** What the snapshot may lack according to a journal, which a session that only reads leaves alone. */
   get journalWarnings(): readonly Diagnostic[] {
-    return this.#journalWarnings;
+    return this.#recovery.warnings;
   }
 
   /** Set if the state, as it was opened, is the recovery of an interrupted run and nothing else. */
   get recovery(): RecoveredState | undefined {
-    return this.#recovery;
+    return this.#recovery.recovered;
   }
 
   /** What interrupted runs may have created, according to the state and the journals when the session was opened. */
   get unknownCreates(): readonly UnknownCreate[] {
-    return this.#found ? unknownCreatesOf(this.#found, this.manager.state) : this.recordedCreates.map(unknownCreate);
+    return this.#recovery.unknownCreates;
   }
 
   /** Those of them that belong in the state's records. */
   get recordedCreates(): readonly OpenOperation[] {
-    return this.#found ? createsToRecord(this.#found) : unknownCreatesIn(this.manager.state);
+    return this.#recovery.recordedCreates;
   }
 
   /** The versions that the backend keeps, or the files of a local state. Undefined if there is neither. */
@@ -180,6 +174,20 @@ export class StateSession {
     return localHistory({ stateFile, directory: project.directory }, this.copies.history, this.manager);
   }
 
+  /** Set with `acceptsDamage`, if the state is damaged or missing and a readable version is kept. */
+  get lastReadable(): LastReadable | undefined {
+    return this.#lastReadable;
+  }
+
+  /** The stored snapshot, or what stands in for it. Its marks say what is secret. */
+  get latest(): StateFile | undefined {
+    return this.manager.stored ?? this.#lastReadable?.file ?? this.manager.damage?.file;
+  }
+
+  get latestState(): State {
+    return this.latest?.state ?? this.manager.state;
+  }
+
   /** Plans of this project do not look for a journal in side objects. */
   get declinesRecovery(): boolean {
     return this.#parts.settings.isDeclined;
@@ -187,7 +195,7 @@ export class StateSession {
 
   /** Where the journals of this state are now. */
   async journalPlaces(): Promise<Recovery> {
-    return this.#places(await listBatches(this.#store.sideObjects));
+    return this.#recovery.places(await listBatches(this.#store.sideObjects));
   }
 
   /**
@@ -195,12 +203,7 @@ export class StateSession {
    * equal. That is so for the `errored.tfstate` of the same run: it has every recovered instance, and also the outputs.
    */
   completesRecovery(file: StateFile): boolean {
-    const { lineage, serial, state } = this.manager;
-    if (this.#recovery === undefined || file.lineage !== lineage || file.serial !== serial) return false;
-    return [...state.resources].every(([address, { resource, instances }]) => {
-      const others = file.state.resources.get(address)?.instances;
-      return resource.mode !== "managed" || [...instances.keys()].every((key) => others?.has(key));
-    });
+    return this.#recovery.isCompletedBy(file);
   }
 
   /** Call when the workspace has been deleted: its journal and marks must not outlive it into another one of the same name. */
@@ -216,7 +219,7 @@ export class StateSession {
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
     if (this.#unusable.length > 0) return this.#unusable.map((warning) => ({ ...warning, severity: "error" }));
-    if (this.#unreadJournal === "abandoned" || this.#recovery?.isStored === false) return [unreadJournal("error")];
+    if (this.#recovery.isPending) return [unreadJournal("error")];
     const problems = [
       ...((await this.#parts.store.checkWritable?.()) ?? []),
       ...(await this.#parts.encryption.prepare()),
@@ -232,14 +235,12 @@ export class StateSession {
   /** Begin an apply of a plan with `priorState`, and return the journal for its changes. Call `prepareToSave` first. */
   startApply(priorState: State): ApplyJournal | undefined {
     this.#saving = undefined;
-    // From here on, the records of the apply's state say which creates are unknown.
-    this.#found = undefined;
+    this.#recovery.forgetJournals();
     this.#journal = new RunJournal({
       manager: this.manager,
       snapshots: this.#snapshots,
       priorState,
-      // A concurrent run is using the file.
-      target: this.#unreadJournal === "active" ? undefined : this.#parts.target,
+      target: this.#recovery.isFileInUse ? undefined : this.#parts.target,
       isRemote: !this.#store.writesUnchanged,
       isRateLimited: this.#store.isRateLimited === true,
       sideObjects: this.#hasSideObjects ? this.#store.sideObjects : undefined,
@@ -326,9 +327,8 @@ export class StateSession {
   /** Read the snapshot, and recover interrupted runs if this session may write or only plans. */
   async #read(): Promise<readonly Diagnostic[]> {
     const { manager } = this;
-    const { project, options, target } = this.#parts;
-    const { problems, listed } = await this.#refreshAndList();
-    const batches = batchesIn(listed);
+    const { project, options } = this.#parts;
+    const { problems, listed } = await this.#recovery.refreshAndList();
     if (hasErrors(problems)) return problems;
     // An encrypted state does not show its release, so it has no say.
     if (project.dialect.unconfirmed && manager.stored && this.#parts.encryption.state === undefined) {
@@ -336,72 +336,17 @@ export class StateSession {
       const mismatch = await confirmDialect(project, manager.stored);
       if (mismatch.length > 0) return mismatch;
     }
-    const mayWrite = options.lock !== undefined || options.writesUnlocked === true;
     // Any write is refused, not only an apply: it would leave a state that looks like Terraform's.
-    if (project.dialect.linkedTool !== undefined && (mayWrite || options.onlyPlans === true)) {
+    if (project.dialect.linkedTool !== undefined && (mayWrite(options) || options.onlyPlans === true)) {
       const ignored = ignoredTofuFiles(project, manager.stored?.terraformVersion);
       if (ignored !== undefined && isStateOfOpenTofu(manager, project.dialect)) return [ignored];
     }
     await this.copies.noteExisting(listed);
-    this.#hasSideObjects = batches.kind === "done";
-    for (const warning of await this.marks.read(this.#store.sideObjects, listed, manager.stored)) this.#notify(warning);
-    const status = target === undefined ? "none" : journalStatus(target, project.dialect);
-    if (status === "active") this.#unreadJournal = status;
-    if (options.recovers === false) return problems;
-    const places = this.#places(batches);
-    // The run that has the journal file open may be frozen, and have lost its lock to this one.
-    const isAlone = status !== "active" || (this.#lock !== undefined && !this.#store.writesUnchanged);
-    if (isAlone && (mayWrite || (options.onlyPlans === true && batches.kind !== "failed"))) {
-      const { value, diagnostics, found } = await this.#recover(places);
-      this.#found = found;
-      this.#recovery = value;
-      return [...problems, ...diagnostics];
-    }
-    if (status !== "active" && (status === "abandoned" || hasRemoteJournal(manager, batches)))
-      this.#unreadJournal = "abandoned";
-    const unread = this.#unreadJournal === "none" ? [] : [unreadJournal("warning")];
-    const reminders = await readReminders({ ...places, target: status === "reminder" ? target : undefined });
-    this.#journalWarnings = [...unread, ...reminders];
-    return problems;
-  }
-
-  /** With `recovery = false`, side objects are listed only on request, or to complete a journal that this run has found. */
-  async #refreshAndList(): Promise<{ problems: readonly Diagnostic[]; listed: StoreResult<readonly string[]> }> {
-    const { project, options, settings, target } = this.#parts;
-    const { sideObjects } = this.#store;
-    if (!settings.isDeclined || options.findsSideObjects === true) {
-      const [problems, listed] = await Promise.all([this.manager.refresh(), listSideObjects(sideObjects)]);
-      return { problems, listed };
-    }
-    const problems = await this.manager.refresh();
-    const isInSnapshot = this.manager.journal?.run !== undefined;
-    const knowsOfJournal = isInSnapshot || (target !== undefined && hasTravellingJournal(target, project.dialect));
-    return { problems, listed: await listSideObjects(knowsOfJournal ? sideObjects : undefined) };
-  }
-
-  async #recover(places: Recovery): Promise<RecoveryResult> {
-    if (this.#parts.options.onlyPlans !== true) return recoverState(places);
-    // Without a lock, the journal may be that of a running apply.
-    if (this.#lock === undefined) return recoverInMemory(places);
-    const stored = await recoverState({ ...places, isDispensable: true });
-    const refusal = stored.diagnostics.find(({ severity }) => severity === "error");
-    if (refusal === undefined || refusal.extra?.kind === "journalFailure") return stored;
-    const problems = await this.manager.refresh();
-    return hasErrors(problems) ? { value: undefined, diagnostics: problems } : recoverInMemory(places, refusal);
-  }
-
-  #places(batches: BatchList): Recovery {
-    const { project, target, encryption } = this.#parts;
-    return {
-      manager: this.manager,
-      sideObjects: this.#store.sideObjects,
-      batches,
-      target,
-      isFileInUse: this.#unreadJournal === "active",
-      locksEndWithConnection: this.#store.locking?.endsWithConnection === true,
-      dialect: project.dialect,
-      encryption: encryption.journal,
-    };
+    if (options.acceptsDamage === true && !manager.exists)
+      this.#lastReadable = await findLastReadable(this.history, manager);
+    this.#hasSideObjects = batchesIn(listed).kind === "done";
+    for (const warning of await this.marks.read(this.#store.sideObjects, listed, this.latest)) this.#notify(warning);
+    return [...problems, ...(await this.#recovery.settle(listed, this.#lock !== undefined))];
   }
 
   #saveInTurn(state: State, options: FinalWrite): Promise<SavedState> {

@@ -1,10 +1,16 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { type Diagnostic, limits, type WithDiagnostics } from "@landform/diagnostics";
-import { type SideObjects, type SnapshotDetails, type StateStore, stateConflict } from "@landform/state";
+import {
+  type ReadOptions,
+  type SideObjects,
+  type SnapshotDetails,
+  type StateStore,
+  stateConflict,
+} from "@landform/state";
 import { memberAt, parseDocument } from "../json-document.js";
 import { OwnSnapshots } from "../own-snapshots.js";
-import { loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
+import { damagedRead, loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
 import { gunzipState, stateTooLarge } from "../state-size.js";
 import { type ConsulClient, type ConsulResult, consulError, type Entry, type Operation } from "./consul-client.js";
 import type { ConsulSettings } from "./consul-settings.js";
@@ -24,6 +30,12 @@ interface Manifest {
 interface Revision {
   readonly modifyIndex: number;
   readonly manifest: Manifest | undefined;
+}
+
+interface Content {
+  readonly state: Buffer | undefined;
+  /** Why `state` is not what was written. */
+  readonly damage?: string;
 }
 
 /** One state under a key. A write fails if the key has changed since it was read. */
@@ -48,12 +60,15 @@ export class ConsulStateStore implements StateStore {
     if (lock) this.locking = new SessionLock(client, this.#folder);
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const result = await this.#read();
     if (result.kind !== "ok") return { value: undefined, diagnostics: [loadingProblem(result.message)] };
-    this.#revision = result.value.revision;
-    this.#own.confirm(result.value.state);
-    return { value: result.value.state, diagnostics: [] };
+    const { state, revision, damage } = result.value;
+    if (damage === undefined || options?.acceptsDamage === true) {
+      this.#revision = revision;
+      this.#own.confirm(state);
+    }
+    return damage === undefined ? { value: state, diagnostics: [] } : damagedRead(state, damage, options);
   }
 
   /** New chunks are written first. One transaction then switches to them and deletes the old ones. */
@@ -119,31 +134,32 @@ export class ConsulStateStore implements StateStore {
     return entry.kind === "ok" ? { kind: "ok", value: revisionOf(entry.value) } : entry;
   }
 
-  async #read(): Promise<ConsulResult<{ readonly state: Buffer | undefined; readonly revision: Revision }>> {
+  async #read(): Promise<ConsulResult<Content & { readonly revision: Revision }>> {
     const entry = await this.#client.get(this.#key);
     if (entry.kind !== "ok") return entry;
     const revision = revisionOf(entry.value);
     if (entry.value === undefined) return { kind: "ok", value: { state: undefined, revision } };
-    const state = await (revision.manifest ? this.#readChunks(revision.manifest) : decompress(entry.value.bytes));
-    return state.kind === "ok" ? { kind: "ok", value: { state: state.value, revision } } : state;
+    const content = await (revision.manifest ? this.#readChunks(revision.manifest) : decompress(entry.value.bytes));
+    return content.kind === "ok" ? { kind: "ok", value: { ...content.value, revision } } : content;
   }
 
-  async #readChunks({ hash, chunks }: Manifest): Promise<ConsulResult<Buffer>> {
+  async #readChunks({ hash, chunks }: Manifest): Promise<ConsulResult<Content>> {
     const parts: Buffer[] = [];
     let size = 0;
+    let damage: string | undefined;
     for (const key of chunks) {
       const chunk = await this.#client.get(key);
       if (chunk.kind !== "ok") return chunk;
-      if (chunk.value === undefined) return consulError(`Key "${key}" could not be found`);
-      size += chunk.value.bytes.length;
+      if (chunk.value === undefined) damage ??= `Key "${key}" could not be found`;
+      else parts.push(chunk.value.bytes);
+      size += chunk.value?.bytes.length ?? 0;
       if (size > limits.stateBytes) return consulError(stateTooLarge);
-      parts.push(chunk.value.bytes);
     }
-    const state = await decompress(Buffer.concat(parts));
-    if (state.kind !== "ok" || md5(state.value) === hash) return state;
-    return consulError(
-      "The stored state does not have the checksum that was recorded with it. A write may be in progress: try again.",
-    );
+    if (damage !== undefined) return { kind: "ok", value: { state: Buffer.concat(parts), damage } };
+    const content = await decompress(Buffer.concat(parts));
+    if (content.kind !== "ok" || content.value.damage !== undefined || md5(content.value.state) === hash)
+      return content;
+    return { kind: "ok", value: { state: content.value.state, damage: wrongChecksum } };
   }
 
   async #writeChunks(payload: Uint8Array, hash: string): Promise<ConsulResult<Manifest>> {
@@ -173,10 +189,14 @@ function decodeManifest(bytes: Buffer): Manifest | undefined {
 }
 
 /** Compression is recognized by gzip's first byte, whatever the `gzip` argument says now. */
-async function decompress(payload: Buffer): Promise<ConsulResult<Buffer>> {
-  const value = payload[0] === 0x1f ? await gunzipState(payload) : payload;
-  return typeof value === "string" ? consulError(value) : { kind: "ok", value };
+async function decompress(payload: Buffer): Promise<ConsulResult<Content & { readonly state: Buffer }>> {
+  const state = payload[0] === 0x1f ? await gunzipState(payload) : payload;
+  if (state === stateTooLarge) return consulError(state);
+  return { kind: "ok", value: typeof state === "string" ? { state: payload, damage: state } : { state } };
 }
+
+const wrongChecksum =
+  "The stored state does not have the checksum that was recorded with it. A write may be in progress: try again.";
 
 function md5(bytes: Uint8Array): string {
   return createHash("md5").update(bytes).digest("hex");

@@ -73,11 +73,11 @@ export class StateSecrets implements StateObject {
     if (secret === undefined) return done({ data: undefined, version: absent });
     const first = secretData(secret, "tfstate");
     if (first.length === 0) return done({ data: undefined, version: secret.version });
-    const stored = await assemble(async (index) =>
+    const partAt: PartAt = async (index) =>
       index === 0
         ? done(first)
-        : mapResult(await namespace.secrets.get(this.#partName(index)), (part) => part && secretData(part, "tfstate")),
-    );
+        : mapResult(await namespace.secrets.get(this.#partName(index)), (part) => part && secretData(part, "tfstate"));
+    const stored = await assemble(partAt);
     const stage = secret.annotations[stagedAnnotation];
     const isInterrupted = stored.kind === "done" && stage !== undefined && (stored.value?.equals(notice) ?? true);
     this.#isWhole = !isInterrupted;
@@ -87,7 +87,12 @@ export class StateSecrets implements StateObject {
     // A reader without the lock may have met a write, which has ended since.
     const again = await namespace.secrets.get(name);
     if (again.kind === "done" && again.value?.version !== secret.version) return this.read();
-    return failed(`${this.location} is damaged, or one of its parts is missing`);
+    const damage = `${this.location} is damaged, or one of its parts is missing`;
+    return mapResult(await readParts(partAt), (parts) => ({
+      data: Buffer.concat(parts),
+      version: secret.version,
+      damage,
+    }));
   }
 
   /** Earlier releases committed with the first part itself, and did not stage it. */
@@ -131,7 +136,7 @@ export class StateSecrets implements StateObject {
   async completeWrite(): Promise<void> {
     const { namespace, name } = this.#place;
     const read = this.#isWhole ? undefined : await this.read();
-    if (read?.kind !== "done" || this.#isWhole) return;
+    if (read?.kind !== "done" || read.value.damage !== undefined || this.#isWhole) return;
     const found = await namespace.secrets.get(name);
     const secret = found.kind === "done" ? found.value : undefined;
     if (secret?.version !== read.value.version || secret === undefined) return;

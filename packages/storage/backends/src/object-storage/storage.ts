@@ -42,6 +42,8 @@ export interface StoredSnapshot {
   readonly data: Uint8Array | undefined;
   /** A generation, ETag or resource version. */
   readonly version: string;
+  /** Why `data` cannot be unpacked. It is then as stored. */
+  readonly damage?: string;
 }
 
 /** The version of an object that does not exist. */

@@ -1,5 +1,6 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import {
+  type ReadOptions,
   type SideObjects,
   type SnapshotDetails,
   type StateLocking,
@@ -8,7 +9,7 @@ import {
 } from "@landform/state";
 import { OptionalNotes } from "../optional-notes.js";
 import { OwnSnapshots } from "../own-snapshots.js";
-import { loadingProblem, savingProblem } from "../remote-problems.js";
+import { damagedRead, loadingProblem, savingProblem } from "../remote-problems.js";
 import type { StateObject, WorkspaceStorage } from "./storage.js";
 
 const mostAttempts = 3;
@@ -35,11 +36,12 @@ export class VersionedStateStore implements StateStore {
     this.notePlace = notePlace;
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const result = await this.#object.read();
     if (result.kind !== "done") return { value: undefined, diagnostics: [loadingProblem(result.message)] };
-    const { data, version } = result.value;
-    this.#confirm(data, version);
+    const { data, version, damage } = result.value;
+    if (damage === undefined || options?.acceptsDamage === true) this.#confirm(data, version);
+    if (damage !== undefined) return damagedRead(data, damage, options);
     return { value: data?.length ? data : undefined, diagnostics: [] };
   }
 

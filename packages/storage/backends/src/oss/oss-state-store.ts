@@ -1,20 +1,23 @@
 import { createHash } from "node:crypto";
-import { setTimeout } from "node:timers/promises";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
-import type { SnapshotDetails, StateHistory, StateLocking, StateStore, StoreResult } from "@landform/state";
+import type {
+  ReadOptions,
+  SnapshotDetails,
+  StateHistory,
+  StateLocking,
+  StateStore,
+  StoreResult,
+} from "@landform/state";
+import { digestWait } from "../digest-wait.js";
 import { bucketHistory } from "../history/bucket-history.js";
 import { putWithNote } from "../object-storage/put-with-note.js";
 import { done, withoutValue } from "../object-storage/storage.js";
 import { OptionalNotes } from "../optional-notes.js";
-import { loadingProblem, problem, savingProblem } from "../remote-problems.js";
+import { damagedRead, loadingProblem, problem, savingProblem } from "../remote-problems.js";
 import type { LockTable } from "./lock-table.js";
 import type { OssBucket } from "./oss-bucket.js";
 import { ossLocking } from "./oss-locking.js";
 import type { WriteGuard } from "./signed-client.js";
-
-/** How long to wait for another run that has written the object, and not yet its digest. */
-const waitMs = 2_000;
-const longestWaitMs = 10_000;
 
 const cures = {
   denied: "Grant oss:ListObjectVersions on the bucket, and oss:GetObjectVersion on the state.",
@@ -48,8 +51,9 @@ export class OssStateStore implements StateStore {
     if (table !== undefined) this.locking = ossLocking(table, bucket.pathOf(key));
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    for (const end = Date.now() + longestWaitMs; ; await setTimeout(waitMs)) {
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
+    const mayRetry = digestWait(options);
+    for (;;) {
       const object = await this.#bucket.get(this.#key);
       if (object.kind !== "done") return unreadable(object.message);
       const expected = await this.#storedDigest();
@@ -57,7 +61,7 @@ export class OssStateStore implements StateStore {
       const value = object.value?.length ? object.value : undefined;
       const found = value && digestOf(value);
       if (expected.value === undefined || expected.value === found) return { value, diagnostics: [] };
-      if (Date.now() >= end) return unreadable(this.#describeMismatch(found));
+      if (!(await mayRetry())) return damagedRead(value, this.#describeMismatch(found), options);
     }
   }
 

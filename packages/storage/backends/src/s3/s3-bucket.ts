@@ -20,6 +20,7 @@ import type { S3Settings } from "./s3-settings.js";
 export interface S3Object {
   readonly body: Buffer;
   readonly etag: string | undefined;
+  readonly versionId?: string | undefined;
   readonly metadata: Readonly<Record<string, string>>;
 }
 
@@ -99,8 +100,8 @@ export class S3Bucket {
   async #get(object: Omit<GetObjectCommandInput, "Bucket">): Promise<S3Object | AwsProblem | undefined> {
     const command = new GetObjectCommand({ Bucket: this.name, ...object, ...this.#customerKey() });
     const answer = await this.#call("S3: GetObject", async () => {
-      const { Body, ETag, Metadata = {} } = await this.#client.send(command);
-      return { body: Buffer.from((await Body?.transformToByteArray()) ?? []), etag: ETag, metadata: Metadata };
+      const { Body, ETag: etag, VersionId: versionId, Metadata: metadata = {} } = await this.#client.send(command);
+      return { body: Buffer.from((await Body?.transformToByteArray()) ?? []), etag, versionId, metadata };
     });
     return isAwsProblem(answer) && isMissingObject(answer) ? undefined : answer;
   }
@@ -112,7 +113,11 @@ export class S3Bucket {
     return isAwsProblem(answer) ? undefined : answer.ETag;
   }
 
-  async put(key: string, body: Uint8Array, options: PutOptions): Promise<Pick<S3Object, "etag"> | AwsProblem> {
+  async put(
+    key: string,
+    body: Uint8Array,
+    options: PutOptions,
+  ): Promise<Pick<S3Object, "etag" | "versionId"> | AwsProblem> {
     const { acl, checksum } = this.#settings;
     const digest = () => createHash(checksum).update(body).digest("base64");
     const command = new PutObjectCommand({
@@ -131,7 +136,7 @@ export class S3Bucket {
     const answer = await this.#call("S3: PutObject", async (isRepeated) =>
       isRepeated && (await options.mayRepeat?.()) === false ? overtaken : this.#client.send(command),
     );
-    return isAwsProblem(answer) ? answer : { etag: answer.ETag };
+    return isAwsProblem(answer) ? answer : { etag: answer.ETag, versionId: answer.VersionId };
   }
 
   /** With `etag`, only that version of the object is deleted. */

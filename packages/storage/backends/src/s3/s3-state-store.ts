@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { setTimeout } from "node:timers/promises";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import { type AwsProblem, isAwsProblem } from "@landform/http";
 import {
   noteMetadataName,
   overrideStore,
+  type ReadOptions,
   type SideObjects,
   type SnapshotDetails,
   type StateHistory,
@@ -12,9 +12,10 @@ import {
   type StateStore,
   stateConflict,
 } from "@landform/state";
+import { digestWait } from "../digest-wait.js";
 import { inTurn } from "../object-storage/storage.js";
 import { OptionalNotes } from "../optional-notes.js";
-import { loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
+import { damagedRead, loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
 import type { DynamoTable } from "./dynamo-table.js";
 import type { LockObject } from "./lock-object.js";
 import type { OtherSpelling } from "./other-spelling.js";
@@ -35,10 +36,6 @@ export interface S3StatePlace {
   /** Only for a key that releases spell differently. */
   readonly otherSpelling: OtherSpelling | undefined;
 }
-
-/** How long to wait for the object and its digest to agree. */
-const waitMs = 2_000;
-const longestWaitMs = 10_000;
 
 /**
  * The object's metadata names the digest that the table held when the object was written. If the table still holds it,
@@ -74,9 +71,14 @@ export class S3StateStore implements StateStore {
     return this.#place.bucket.supportsConditions;
   }
 
-  async read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  versionId(): string | undefined {
+    return this.#object.versionId;
+  }
+
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const { bucket, table, otherSpelling } = this.#place;
-    for (const end = Date.now() + longestWaitMs; ;) {
+    const mayRetry = digestWait(options);
+    for (;;) {
       const object = await this.#object.read();
       if (isAwsProblem(object)) return unreadable(bucketProblem(object, bucket.name));
       const content = object?.body.length ? object.body : undefined;
@@ -91,8 +93,7 @@ export class S3StateStore implements StateStore {
       if (expected === undefined || expected === found || expected === object?.metadata[previousDigest])
         return { value: content, diagnostics: [] };
       this.#log.warn?.(`state md5 mismatch: expected '${expected}', got '${found}'`);
-      if (Date.now() >= end) return unreadable(wrongContent(this.#place, found, expected));
-      await setTimeout(waitMs);
+      if (!(await mayRetry())) return damagedRead(content, wrongContent(this.#place, found, expected), options);
     }
   }
 
@@ -167,6 +168,11 @@ function unreadable(message: string): WithDiagnostics<undefined> {
 }
 
 function wrongContent({ bucket, key, path }: S3StatePlace, found: string, expected: string): string {
+  const missing = `The object is missing or empty. If it was deleted on purpose, delete the item
+"${path}-md5" too.`;
+  const changed = `Try again in a minute. If the object was restored or edited on purpose, check
+that it is the right state, then set the Digest of the item
+"${path}-md5" to ${found}`;
   return `state data in S3 does not have the expected content.
 
 The object's MD5 differs from the one that the last run recorded in DynamoDB.
@@ -176,7 +182,5 @@ Key:    ${key}
 Calculated checksum: ${found}
 Stored checksum:     ${expected}
 
-Try again in a minute. If the object was restored or edited on purpose, check
-that it is the right state, then set the Digest of the item
-"${path}-md5" to ${found}`;
+${found === "" ? missing : changed}`;
 }

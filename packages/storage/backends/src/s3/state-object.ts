@@ -16,10 +16,16 @@ export class StateObject {
   readonly #own = new OwnSnapshots();
   /** Holds while the object is unchanged. Undefined if the server sent no ETag. */
   #condition: Condition | undefined;
+  #versionId: string | undefined;
 
   constructor(bucket: S3Bucket, key: string) {
     this.#bucket = bucket;
     this.#key = key;
+  }
+
+  /** Of the version that was last read or written. The version "null" does not count, because a write may replace it. */
+  get versionId(): string | undefined {
+    return this.#versionId === "null" ? undefined : this.#versionId;
   }
 
   async read(): Promise<S3Object | AwsProblem | undefined> {
@@ -27,6 +33,7 @@ export class StateObject {
     if (isAwsProblem(object)) return object;
     this.#own.confirm(object?.body);
     this.#condition = conditionFor(object);
+    this.#versionId = object?.versionId;
     return object;
   }
 
@@ -43,6 +50,7 @@ export class StateObject {
       if (isAwsProblem(answer)) return answer;
       this.#own.confirm(snapshot);
       this.#condition = conditionFor(answer);
+      this.#versionId = answer.versionId;
       return undefined;
     };
     if (isForced || this.#own.isEmpty) return put();

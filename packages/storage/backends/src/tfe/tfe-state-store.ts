@@ -1,6 +1,14 @@
 import { createHash } from "node:crypto";
 import { type Diagnostic, hasErrors, invariant, type WithDiagnostics } from "@landform/diagnostics";
-import type { SideObjects, SnapshotDetails, StateHistory, StateStore, StateUse, StateVersions } from "@landform/state";
+import type {
+  ReadOptions,
+  SideObjects,
+  SnapshotDetails,
+  StateHistory,
+  StateStore,
+  StateUse,
+  StateVersions,
+} from "@landform/state";
 import { isAlreadyStored } from "../already-stored.js";
 import { memberAt } from "../json-document.js";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
@@ -46,7 +54,7 @@ export class TfeStateStore implements StateStore {
     return checkUse(use, this.#workspace, this.#connection);
   }
 
-  async read(options?: { readonly onlyForWriter?: boolean }): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const version = await this.#request("GET", "current-state-version");
     if (isTfeError(version)) {
       if (version.status !== 404) return unreadable(`error retrieving state: ${version.message}`, version);
