@@ -69,7 +69,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
       ["providers", "plain-values.ts", "read-parallelism.ts"],
       ["programs", "backend"],
       ["state", "open-project.ts"],
-      ["migration", "operations", "encryption-of-directory.ts"],
+      ["locks", "migration", "operations", "encryption-of-directory.ts"],
       ["dialect-choice"],
       ["plan"],
       ["run-operation.ts", "remote"],

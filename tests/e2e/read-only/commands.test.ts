@@ -119,6 +119,10 @@ const cases: Record<string, Cases> = {
     works: ["", " -json", " notes_note.a", " -json notes_note.a"].map((rest) => `roots/local: state history${rest}`),
     fails: ["roots/http: state history"],
   },
+  "state locks": {
+    works: ["roots/http: state locks", "roots/local: state locks -json", "roots: state locks -all"],
+    refused: ["roots/http: state locks -freeze=incident", "roots: state locks -all -thaw"],
+  },
   "state identities": { works: ["roots/http: state identities -json"] },
   "state list": { works: [...inStates("state list"), "roots: state list -all"] },
   "state mv": {

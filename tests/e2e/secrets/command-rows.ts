@@ -147,6 +147,7 @@ export const commandRows: Readonly<Record<string, readonly Row[] | string>> = {
     hides("state history output.secret", { needsOutput: true }),
     view("state history terraform_data.plain"),
   ],
+  "state locks": readsNoValues,
   "state identities": [hides("state identities -json", { reveals: keys })],
   "state list": [hides("state list", { reveals: keys }), hides("state list -all", { reveals: keys })],
   "state mv": [

@@ -41,7 +41,7 @@ export async function allRootsCommand(
 }
 
 export const withAllRoots =
-  /^(?:init|validate|fmt|lint|modules|providers|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|workspace_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|fmt|lint|modules|providers|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|state_locks|workspace_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {
@@ -98,7 +98,7 @@ const tofuView: SharedOption = {
 /** Commands that need variables only to find modules, and those that need them only to find the state. */
 const loadingModules =
   /^(?:get|graph|modules(?:_lock)?|providers(?:_.+)?|show|state_(?:diff|history|mv|pull|push|recover|replace-provider|rm|show)|taint|validate)$/;
-const openingBackend = /^(?:force-unlock|login|output|state_list|untaint|(?:env|workspace)_.+)$/;
+const openingBackend = /^(?:force-unlock|login|output|state_list|state_locks|untaint|(?:env|workspace)_.+)$/;
 
 const earlyVariables: SharedOption = {
   help: [
@@ -120,7 +120,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:adopt|compare|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|new|providers|providers_schema|push|query|state_(?:diff|history|identities|pull)|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
+  /^(?:adopt|compare|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|new|providers|providers_schema|push|query|state_(?:diff|history|identities|locks|pull)|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

@@ -30,6 +30,10 @@ function onlyListsRecovery(args: readonly string[]): boolean {
   return !restores && !isOn(args, "adopt") && !isOn(args, "discard");
 }
 
+function onlyListsLocks(args: readonly string[]): boolean {
+  return takeFlags(args, ["freeze"]).taken.length === 0 && !isOn(args, "thaw");
+}
+
 const editsState = { effect: "changes the state" };
 const hasDryRun = {
   advice: "To see what it would do, add -dry-run.",
@@ -47,6 +51,7 @@ const writingCommands: ReadonlyMap<string, WritingCommand> = new Map(
     taint: { ...editsState, advice: 'To see the replacement, run "plan -replace=ADDRESS".' },
     untaint: editsState,
     "force-unlock": { effect: "removes a lock" },
+    state_locks: { effect: "changes a lock with these options", onlyReads: onlyListsLocks },
     state_mv: { ...editsState, ...hasDryRun },
     state_rm: { ...editsState, ...hasDryRun },
     state_push: editsState,

@@ -18,6 +18,7 @@ export type {
   PlainValue,
   PlanningOptions,
   StateCopy,
+  StateLock,
   Variables,
 } from "@landform/project";
 export type { LockInfo, StateDifference, StateStore } from "@landform/state";

@@ -148,6 +148,8 @@ export type DiagnosticExtra =
   | { readonly kind: "unconfirmedObjects"; readonly checksAll: boolean }
   /** Another run holds the state lock. `id` is what releases it by force. */
   | { readonly kind: "lockHeld"; readonly id: string; readonly who: string }
+  /** Somebody has stopped all applies with `state locks -freeze`. */
+  | { readonly kind: "stateFrozen"; readonly reason: string; readonly who: string }
   /** A write was refused because the stored state is newer than the one that the run read. */
   | { readonly kind: "stateConflict" }
   /** The stored bytes are no state, or contradict their checksum. */

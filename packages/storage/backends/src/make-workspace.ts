@@ -1,10 +1,11 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { hasErrors } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
-  describeLock,
   infoWithJob,
   isStateConflict,
   type LockInfo,
+  notAcquired,
   StateManager,
   type StateStore,
 } from "@landform/state";
@@ -32,13 +33,13 @@ export async function makeWorkspace(
   if (conditional !== undefined) {
     const holder = await locking?.holder?.();
     if (holder?.kind === "done" && holder.value !== undefined)
-      return notLocked("another run holds the lock", holder.value);
+      return notLocked("another run holds the lock", holder.value, dialect);
     const diagnostics = (await storeEmpty(manager)).filter((each) => !isStateConflict(each));
     return { value: hasErrors(diagnostics) ? undefined : store, diagnostics };
   }
   const lock = await locking?.tryLock({ ...newLockInfo("init", dialect), info: infoWithJob("", findCiJob(env)) });
   if (lock !== undefined && lock.kind !== "locked")
-    return notLocked(lock.message, lock.kind === "held" ? lock.holder : undefined);
+    return notLocked(lock.message, lock.kind === "held" ? lock.holder : undefined, dialect);
   const problems = await storeEmpty(manager);
   const unlocked = lock && (await locking?.unlock(lock.id));
   const diagnostics =
@@ -46,9 +47,10 @@ export async function makeWorkspace(
   return { value: hasErrors(diagnostics) ? undefined : store, diagnostics };
 }
 
-function notLocked(message: string, holder: LockInfo | undefined): WithDiagnostics<undefined> {
-  const detail = holder === undefined ? "" : describeLock(holder);
-  return { value: undefined, diagnostics: [{ ...problem(`failed to lock state: ${message}`), detail }] };
+function notLocked(message: string, holder: LockInfo | undefined, dialect: Dialect): WithDiagnostics<undefined> {
+  const explained = holder && notAcquired({}, { kind: "held", message, holder }, dialect);
+  const error = problem(`failed to lock state: ${message}`);
+  return { value: undefined, diagnostics: [explained ? { ...explained, summary: error.summary } : error] };
 }
 
 async function storeEmpty(manager: StateManager): Promise<readonly Diagnostic[]> {

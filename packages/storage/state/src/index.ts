@@ -42,7 +42,15 @@ export {
 export { endUnknownCreate, type Replay, replayRecords } from "./journal/replay-journal.js";
 export { identityOf, snapshotDigest } from "./journal/snapshot-digest.js";
 export { indentJson } from "./json-layout.js";
-export { describeLock, formatLockInfoJson, type LockInfo, parseLockInfoJson } from "./lock-info.js";
+export { frozenError, notAcquired } from "./lock-errors.js";
+export {
+  describeHolder,
+  describeLock,
+  formatLockInfoJson,
+  type LockInfo,
+  parseLockInfoJson,
+  purposeOfLock,
+} from "./lock-info.js";
 export {
   freezeInfo,
   freezeOperation,

@@ -1,4 +1,5 @@
 import { jsonString } from "@landform/cty";
+import { escapeLine } from "@landform/diagnostics";
 
 /** The holder and purpose of a state lock, as stored beside the state. */
 export interface LockInfo {
@@ -55,6 +56,20 @@ const memberNames: readonly (readonly [keyof LockInfo, string])[] = [
   ["created", "Created"],
   ["path", "Path"],
 ];
+
+/** `ana@laptop (apply, since 2026-11-30 15:29:54 UTC)`. Other tools and servers leave some members of a lock empty. */
+export function describeHolder(lock: LockInfo): string {
+  const [, date, time] = /^(?!0001)([\d-]+)T([\d:]+)(?:\.\d+)?Z$/.exec(lock.created) ?? [];
+  const facts = [purposeOfLock(lock), date === undefined ? "" : `since ${date} ${time} UTC`].filter(
+    (fact) => fact !== "",
+  );
+  return escapeLine(`${lock.who || "another run"}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}`);
+}
+
+/** `apply` for `OperationTypeApply`. */
+export function purposeOfLock({ operation }: LockInfo): string {
+  return operation.replace(/^OperationType(?:Invalid)?/, "").toLowerCase();
+}
 
 /** Format a lock for display, as several lines with a final line break. */
 export function describeLock(info: LockInfo): string {

@@ -104,7 +104,9 @@ describe("errors", () => {
       {
         severity: "error",
         summary: "Error acquiring the state lock",
-        detail: expect.stringMatching(/^Error message: locked\nLock Info:\n {2}ID: +other-id\n.*Who: +ann@laptop\n/s),
+        detail: expect.stringMatching(
+          /^The state is locked by ann@laptop.*force-unlock other-id\n\nError message: locked\nLock Info:\n {2}ID: +other-id\n.*Who: +ann@laptop\n/s,
+        ),
         extra: { kind: "lockHeld", id: "other-id", who: "ann@laptop" },
       },
     ]);
@@ -123,7 +125,18 @@ describe("errors", () => {
     { id: "a; rm b", command: "terraform force-unlock LOCK_ID" },
   ])("give the command for the lock $id", async ({ id, command }) => {
     const [{ detail }] = (await acquire([held({ ...other, id })])).diagnostics;
-    expect(detail.split("\n").at(-1)).toBe(`  ${command}`);
+    expect(detail.split("\n")).toContain(`  ${command}`);
+  });
+
+  it("start with the holder and its job", async () => {
+    const info = 'landform run other-id, with a lease of 60s job=https://ci.test/9 actor="Ana\\nLima" commit=c0ffee';
+    const [{ detail }] = (await acquire([held({ ...other, info })])).diagnostics;
+    expect(detail.split("\n\n")[0].split("\n")).toEqual([
+      expect.stringMatching(/^The state is locked by ann@laptop/),
+      "  Job:    https://ci.test/9",
+      "  Actor:  Ana\\nLima",
+      "  Commit: c0ffee",
+    ]);
   });
 
   it("do not advise force-unlock for a local lock that cannot be released", async () => {

@@ -1,6 +1,8 @@
 import { type Diagnostic, sleepUnlessEnded, timeoutSignal, type WithDiagnostics } from "@landform/diagnostics";
-import { commandOf, type Dialect } from "@landform/dialect";
-import { describeLock, type LockInfo } from "./lock-info.js";
+import type { Dialect } from "@landform/dialect";
+import { notAcquired, notReleased } from "./lock-errors.js";
+import type { LockInfo } from "./lock-info.js";
+import { isFreeze } from "./lock-purpose.js";
 import type { LockAttempt, StateLocking } from "./state-store.js";
 
 export interface LockOptions {
@@ -32,11 +34,7 @@ export async function acquireStateLock(
     () => tryUntil(locking, info, options),
   );
   if (attempt.kind === "locked") return { value: attempt.id, diagnostics: attempt.diagnostics };
-  const holder = attempt.kind === "held" ? attempt.holder : undefined;
-  const message = messageWithHolder(attempt.message, holder);
-  const extra = holder && ({ kind: "lockHeld", id: holder.id, who: holder.who } as const);
-  const error = lockError("Error acquiring the state lock", message, acquireAdvice(locking, attempt, options.dialect));
-  return { value: undefined, diagnostics: [{ ...error, ...(extra && { extra }) }] };
+  return { value: undefined, diagnostics: [notAcquired(locking, attempt, options.dialect)] };
 }
 
 /** Give the lock up. `onSlow` as for taking it. */
@@ -49,9 +47,7 @@ export async function releaseStateLock(
     () => options.onSlow?.("release"),
     () => locking.unlock(id),
   );
-  if (result.kind === "unlocked") return [];
-  const message = messageWithHolder(result.message, result.holder);
-  return [lockError("Error releasing the state lock", message, releaseAdvice(locking, options.dialect))];
+  return result.kind === "unlocked" ? [] : [notReleased(locking, result, options.dialect)];
 }
 
 /** Until locked, hopeless or out of time; waits 1 s after the first try, then twice as long each time, up to 16 s. */
@@ -61,6 +57,8 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
   for (let delayMs = firstDelayMs; ;) {
     const attempt = await tryLockOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
+    // A run that waited for the thaw would apply what was planned for the time before the incident.
+    if (attempt.holder !== undefined && isFreeze(attempt.holder)) return attempt;
     if (attempt.retryNow === true) continue;
     const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
     if (!mayBeReleased || ended === undefined) return attempt;
@@ -97,34 +95,4 @@ async function withSlowNotice<T>(notice: () => void, work: () => Promise<T>): Pr
   } finally {
     clearTimeout(timer);
   }
-}
-
-function messageWithHolder(message: string, holder: LockInfo | undefined): string {
-  return holder === undefined ? message : `${message}\n${describeLock(holder)}`;
-}
-
-function lockError(summary: string, message: string, advice: string): Diagnostic {
-  return { severity: "error", summary, detail: `Error message: ${message}\n\n${advice}` };
-}
-
-function acquireAdvice({ endsWithProcess }: StateLocking, attempt: LockAttempt, dialect: Dialect): string {
-  if (endsWithProcess !== true) {
-    const id = attempt.kind === "held" ? (attempt.holder?.id ?? "") : "";
-    // The ID comes from the backend, and people paste this line into a shell.
-    const command = `${commandOf(dialect)} force-unlock ${/^\w[\w./:@+=-]*$/.test(id) ? id : "LOCK_ID"}`;
-    return `If another run is using this state, wait for it, or retry with -lock-timeout=5m. If you are sure that the other run has ended and left its lock behind, release the lock:\n  ${command}`;
-  }
-  return attempt.kind === "held"
-    ? "Another run is using this state. Wait for it, or retry with -lock-timeout=5m. The lock of a local state ends with its process, so look for a command that is still running or suspended."
-    : "Check that you may write the state file and its directory, and that their file system supports locks.";
-}
-
-function releaseAdvice({ endsWithProcess }: StateLocking, dialect: Dialect): string {
-  return endsWithProcess === true
-    ? "The lock of a local state ends with its process, so it will not block the next run."
-    : `The state may still be locked, which would block the next run. If so, make sure that no other run is active, then release the lock with "${unlockCommand(dialect)}" and its ID.`;
-}
-
-function unlockCommand(dialect: Dialect): string {
-  return dialect.target === undefined ? "force-unlock" : `${commandOf(dialect)} force-unlock`;
 }

@@ -77,8 +77,11 @@ export type StateUse = { readonly kind: "run" } | { readonly kind: "edit"; reado
 export interface StateLocking {
   /** Make one attempt to lock. The store fills in `info.path`. */
   tryLock(info: LockInfo): Promise<LockAttempt>;
-  /** Release the lock with the `id` that `tryLock` returned. With `isTakeover`, no person has said that its holder has ended. */
-  unlock(id: string, options?: { readonly isTakeover?: boolean }): Promise<UnlockResult>;
+  /**
+   * Release the lock with the `id` that `tryLock` returned. With `isTakeover`, no person has said that its holder has
+   * ended. With `isThaw`, the lock is a freeze.
+   */
+  unlock(id: string, options?: { readonly isTakeover?: boolean; readonly isThaw?: boolean }): Promise<UnlockResult>;
   /** Read the lock without changing it. The value is undefined if nobody holds it. */
   readonly holder?: () => Promise<StoreResult<LockInfo | undefined>>;
   /** For stores without `holder`: check whether the lock that `tryLock` took is still held. */

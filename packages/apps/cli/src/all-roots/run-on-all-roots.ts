@@ -10,6 +10,7 @@ import { workspaceList } from "./list-environments.js";
 import { modules, providers } from "./list-requirements.js";
 import { upgradesOfAllRoots } from "./list-upgrades.js";
 import { modulesLockOfAllRoots } from "./lock-modules.js";
+import { stateLocks } from "./locks-command.js";
 import { moves } from "./moves-command.js";
 import { types } from "./types-command.js";
 import { backendBootstrap, render } from "./unit-commands.js";
@@ -30,6 +31,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     modules,
     providers,
     state_list: stateList,
+    state_locks: stateLocks,
     workspace_list: workspaceList,
     providers_lock: providersLock,
     modules_lock: modulesLockOfAllRoots,

@@ -5,6 +5,7 @@ import {
   findUnknownCreates,
   openProject,
   type Project,
+  readLock,
   StateSession,
   settlingSteps,
 } from "@landform/project";
@@ -12,6 +13,7 @@ import { describeLock } from "@landform/state";
 import { flag, parseFlags } from "@landform/system";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
+import { lockText } from "../views/locks-view.js";
 import { prose, refuse, showMessage } from "../views/message.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
@@ -58,6 +60,9 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
         context,
         prose("A local state cannot be force-unlocked: its lock ends with the process that holds it"),
       );
+    // A lock that cannot be read may still be released.
+    const { value: lock } = await readLock({ store: found.value });
+    if (lock !== undefined) showMessage(context, prose(`State: ${lockText(lock, Date.now())}`));
     const answer = await ask(question(), context);
     if (answer === undefined) return refuse(context, prose("Error asking for confirmation: EOF"));
     if (answer !== "yes") return refuse(context, prose("force-unlock cancelled."));

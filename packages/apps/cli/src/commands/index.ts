@@ -176,6 +176,7 @@ export const commands: CommandTable = {
       history: entry("Show who has changed the state, and when", async () => (await manage()).stateHistory),
       identities: entry("List the identities of resources in the state", async () => (await inspect()).stateIdentities),
       list: entry("List resources in the state", async () => (await inspect()).stateList),
+      locks: entry("Show who holds the state's lock, or stop all applies", async () => (await manage()).stateLocks),
       mv: entry("Move an item in the state", async () => (await manage()).stateMv),
       pull: entry("Print the stored state", async () => (await inspect()).statePull),
       push: entry("Store a state file", async () => (await manage()).statePush),

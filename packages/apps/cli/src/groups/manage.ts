@@ -15,6 +15,7 @@ export { providersSchema } from "../commands/providers-schema.js";
 export { query } from "../commands/query.js";
 export { stateDiff } from "../commands/state-diff.js";
 export { stateHistory } from "../commands/state-history.js";
+export { stateLocks } from "../commands/state-locks.js";
 export { stateMv } from "../commands/state-mv.js";
 export { statePush } from "../commands/state-push.js";
 export { stateRecover } from "../commands/state-recover.js";

@@ -1,5 +1,4 @@
-import { escapeLine } from "@landform/diagnostics";
-import type { LockInfo, LockStep } from "@landform/state";
+import { describeHolder, type LockInfo, type LockStep } from "@landform/state";
 import { showsText } from "./output-mode.js";
 import type { ViewContext } from "./view-context.js";
 
@@ -14,13 +13,8 @@ export function showLockHolder(context: ViewContext, holder: LockInfo): void {
   showLine(context, holderText(holder), "log");
 }
 
-/** Other tools and servers leave some members of a lock empty. */
-export function holderText({ who, operation, created }: LockInfo): string {
-  const purpose = operation.replace(/^OperationType(?:Invalid)?/, "").toLowerCase();
-  const [, date, time] = /^(?!0001)([\d-]+)T([\d:]+)(?:\.\d+)?Z$/.exec(created) ?? [];
-  const facts = [purpose, date === undefined ? "" : `since ${date} ${time} UTC`].filter((fact) => fact !== "");
-  const details = facts.length === 0 ? "" : ` (${facts.join(", ")})`;
-  return escapeLine(`Waiting for the lock held by ${who || "another run"}${details}.`);
+export function holderText(holder: LockInfo): string {
+  return `Waiting for the lock held by ${describeHolder(holder)}.`;
 }
 
 /** Where programs read the standard output, the message goes to standard error. */

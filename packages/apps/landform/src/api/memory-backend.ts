@@ -34,6 +34,7 @@ function memoryStore(): StateStore {
       return [];
     },
     locking: {
+      holder: async () => ({ kind: "done", value: holder }),
       async tryLock(info) {
         if (holder !== undefined) return { kind: "held", message: "the state is locked", holder };
         holder = info;

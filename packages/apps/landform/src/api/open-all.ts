@@ -11,6 +11,7 @@ import {
 import { nameOf } from "@landform/dialect";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import {
+  actOnLocksOfRoots,
   applyRoots,
   defaultRootParallelism,
   encodeRootsPlan,
@@ -36,11 +37,13 @@ import {
 } from "@landform/multi-root";
 import {
   declaredOptions,
+  type LockAction,
   openPolicies,
   outputsOf,
   type PlanningOptions,
   type Policies,
   type PolicySource,
+  type StateLock,
   variablesOption,
 } from "@landform/project";
 import { Call } from "./call.js";
@@ -63,6 +66,7 @@ import {
   singleRootOptions,
 } from "./roots-options.js";
 import { contentOfRoots, LandformRootsPlan, publicPlan } from "./roots-plan.js";
+import { checkLockAction } from "./state.js";
 import { variableOptionOf } from "./variable-sources.js";
 
 type EarlierPlan = LandformRootsPlan | string | Uint8Array;
@@ -121,6 +125,32 @@ export class LandformRoots {
     return this.#call(options, selectKeys, async (call, run) =>
       plainOutputs([...((await outputsOfRoots(await this.#setFor(call, "output"), options, run)) ?? [])]),
     );
+  }
+
+  /** Who holds the lock of each selected root. It never tries to take one. */
+  showLocks(options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
+    return this.#actOnLocks({ kind: "read" }, options);
+  }
+
+  /** As `project.state.freeze`. If it fails for some roots, the others are still frozen. */
+  freeze(reason: string, options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
+    return this.#actOnLocks({ kind: "freeze", reason }, options);
+  }
+
+  /** As `project.state.thaw`, for the selected roots. */
+  thaw(options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
+    return this.#actOnLocks({ kind: "thaw" }, options);
+  }
+
+  #actOnLocks(action: LockAction, options: SelectSettings): Promise<Readonly<Record<string, StateLock>>> {
+    return this.#call(options, selectKeys, async (call, run) => {
+      checkLockAction(call, action);
+      if (action.kind !== "read") checkMayWrite(call, projectEnvironment(this.#options), `${action.kind} a state`);
+      const changes = await actOnLocksOfRoots(await this.#setFor(call, "state"), options, action, run);
+      return Object.fromEntries(
+        [...(changes ?? [])].flatMap(([name, change]) => (change ? [[name, change.lock]] : [])),
+      );
+    });
   }
 
   /** The modules, sources and providers of the selected roots that have newer releases. It needs no initialization. */

@@ -16,13 +16,16 @@ import {
   stateDocument,
 } from "@landform/json-output";
 import {
+  actOnLockOf,
   adoptPending,
   discardAddresses,
   discardCopies,
   discardPending,
   findLocking,
   findPending,
+  freezeReasonProblems,
   instancesIn,
+  type LockAction,
   listCopies,
   moveObjects,
   type PendingRecovery,
@@ -38,6 +41,7 @@ import {
   SchemaCatalog,
   type StateCopy,
   type StateEdit,
+  type StateLock,
   type StateOperation,
   type StateSession,
   setStatus,
@@ -206,6 +210,33 @@ export class ProjectState {
     });
   }
 
+  /** Who holds the lock. It never tries to take it. */
+  showLock(options: CallOptions = {}): Promise<StateLock> {
+    return this.#actOnLock({ kind: "read" }, options);
+  }
+
+  /** Stop all applies, also those of other tools, until `thaw`. Returns the freeze, which may be an earlier one. */
+  freeze(reason: string, options: CallOptions = {}): Promise<StateLock> {
+    return this.#actOnLock({ kind: "freeze", reason }, options);
+  }
+
+  /** End a freeze. Any other lock stays, and is returned. */
+  thaw(options: CallOptions = {}): Promise<StateLock> {
+    return this.#actOnLock({ kind: "thaw" }, options);
+  }
+
+  #actOnLock(action: LockAction, options: CallOptions): Promise<StateLock> {
+    // Not queued: an operation of this project may hold the lock.
+    return this.#runner.call(options, callKeys, async (call) => {
+      checkLockAction(call, action);
+      const { options: settings, environment } = this.#runner.settings;
+      const project = await this.#runner.loadForState(call, "read");
+      const isDeclared = environment?.root.settings.workspace !== undefined;
+      const wait = { timeoutMs: settings.lockTimeoutMs ?? 0, signal: call.signal };
+      return call.take(await actOnLockOf(project, action, { ...wait, isDeclared })).lock;
+    });
+  }
+
   async #setStatus(text: string, status: StoredObject["status"], options: CallOptions): Promise<void> {
     await this.#edit(status === "tainted" ? "taint" : "untaint", options, (state, { dialect }, call) => {
       const address = parsed(call, parseAbsResourceInstance, text);
@@ -243,6 +274,12 @@ export function readState<T>(runner: Runner, options: CallOptions, use: UseState
     const project = await runner.loadForState(call, "read");
     return runner.withState(call, project, "read", (session) => use(session, project, call));
   });
+}
+
+export function checkLockAction(call: Call, action: LockAction): void {
+  if (action.kind !== "freeze") return;
+  call.checkString("The reason", action.reason);
+  call.check(freezeReasonProblems(action.reason));
 }
 
 /** Parse an address that the caller gave. */

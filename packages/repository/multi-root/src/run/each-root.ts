@@ -177,7 +177,7 @@ export async function runInUnits<T>(
   return results && new Map([...results].filter(([name]) => set.roots.get(name)?.unit));
 }
 
-async function runInSelectedRoots<T>(
+export async function runInSelectedRoots<T>(
   set: RootSet,
   selection: RootSelection,
   run: RootsRun,

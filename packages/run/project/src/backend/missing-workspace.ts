@@ -71,13 +71,17 @@ export async function workspacesIfMissing(project: Project): Promise<readonly st
   return mayExist ? undefined : names;
 }
 
-function missingWorkspaceError({ workspace, env, dialect }: Project, others: readonly string[]): Diagnostic {
+export function missingWorkspaceError(
+  { workspace, env, dialect }: Project,
+  others: readonly string[],
+  nextStep = " Then run init again.",
+): Diagnostic {
   const command = `${commandOf(dialect)} workspace`;
   const select = env.TF_WORKSPACE === workspace ? "Correct TF_WORKSPACE" : `Run "${command} select NAME"`;
   return {
     severity: "error",
     summary: `Currently selected workspace ${quoted(workspace)} does not exist`,
-    detail: `The backend has these workspaces: ${abridge(others, 10).join(", ")}. ${select}, or create this one with "${command} new ${shellWord(workspace)}". Then run init again.`,
+    detail: `The backend has these workspaces: ${abridge(others, 10).join(", ")}. ${select}, or create this one with "${command} new ${shellWord(workspace)}".${nextStep}`,
   };
 }
 

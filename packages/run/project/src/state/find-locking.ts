@@ -1,6 +1,6 @@
 import { LocalBackend } from "@landform/backends";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import type { StateLocking } from "@landform/state";
+import type { SideObjects, StateLocking } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
 import { openBackend } from "../backend/open-backend.js";
 import type { Project } from "../project.js";
@@ -8,6 +8,7 @@ import type { Project } from "../project.js";
 /** A workspace's lock mechanism, for `force-unlock`. */
 export interface FoundLocking {
   readonly locking: StateLocking;
+  readonly sideObjects?: SideObjects;
   /** The lock stays when the process that took it is gone. */
   readonly outlivesProcess: boolean;
 }
@@ -19,9 +20,12 @@ export async function findLocking(project: Project): Promise<WithDiagnostics<Fou
   const { value: store, diagnostics } = await backend.value.open(project.workspace);
   const problems = [...backend.diagnostics, ...diagnostics];
   if (store === undefined) return { value: undefined, diagnostics: problems };
-  const { locking } = store;
+  const { locking, sideObjects } = store;
   if (locking === undefined) return { value: undefined, diagnostics: [...problems, noLocking] };
-  return { value: { locking, outlivesProcess: !(backend.value instanceof LocalBackend) }, diagnostics: problems };
+  return {
+    value: { locking, ...(sideObjects && { sideObjects }), outlivesProcess: !(backend.value instanceof LocalBackend) },
+    diagnostics: problems,
+  };
 }
 
 const noLocking: Diagnostic = { severity: "error", summary: "Locking is disabled for this backend", detail: "" };

@@ -22,13 +22,17 @@ export function leaseInfo({ id }: LockInfo, leaseMs: number): string {
   return `landform run ${id}, with a lease of ${leaseMs / 1000}s`;
 }
 
+export function hasLease({ info }: LockInfo): boolean {
+  return info.startsWith("landform run ");
+}
+
 export function encodeHeartbeat(heartbeat: Heartbeat): Uint8Array {
   return Buffer.from(JSON.stringify({ version: 2, ...heartbeat }));
 }
 
 /** Undefined for the lock of another tool, and if the heartbeat is missing or cannot be read. */
 export async function heartbeatOf(holder: LockInfo, sideObjects: SideObjects): Promise<Heartbeat | undefined> {
-  if (!holder.info.startsWith("landform run ")) return undefined;
+  if (!hasLease(holder)) return undefined;
   const stored = await sideObjects.get(heartbeatName);
   return stored.kind === "done" ? decodeHeartbeat(stored.value, holder) : undefined;
 }

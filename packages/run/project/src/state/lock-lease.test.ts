@@ -178,7 +178,7 @@ describe("an old lock is never taken over", () => {
   async function expectPlainRefusal({ acquire, warnings }) {
     const { lock, errors, seconds } = await acquire();
     expect([lock, seconds, warnings]).toEqual([undefined, 0, []]);
-    expect(errors[0].detail).toMatch(/^Error message: locked\n(Lock Info:|\n)/);
+    expect(errors[0].detail).toMatch(/(^|\n)Error message: locked\n(Lock Info:|\n)/);
   }
 
   it.each([

@@ -35,6 +35,11 @@ async function createExclusively(path: string, content: string): Promise<boolean
   }
 }
 
+/** Whether the run that the info file names still has the lock. A killed run leaves that file behind. */
+export async function isLockInUse(statePath: string): Promise<boolean> {
+  return (await isHolderAlive(lockInfoPath(statePath))) || isLockedByOthers(statePath).catch(() => false);
+}
+
 /** When that can't be told, such as for a run on another machine, the holder counts as alive. */
 async function isHolderAlive(path: string): Promise<boolean> {
   const text = await readFile(path, "utf8").catch(() => "");

@@ -3,9 +3,17 @@ import { readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { codeOf, type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
-import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
+import type {
+  LockAttempt,
+  LockInfo,
+  LockStatus,
+  StateLocking,
+  StateStore,
+  StoreResult,
+  UnlockResult,
+} from "@landform/state";
 import { checkWritable, isStream } from "@landform/system";
-import { tryExclusiveLock } from "./exclusive-lock.js";
+import { isLockInUse, tryExclusiveLock } from "./exclusive-lock.js";
 import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js";
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
 import { removeFile } from "./remove-file.js";
@@ -107,6 +115,16 @@ export class LocalStateStore implements StateStore, StateLocking {
       return { kind: "failed", message: fileProblem(error) };
     }
   }
+
+  readonly holder = async (): Promise<StoreResult<LockInfo | undefined>> => {
+    const path = this.#paths.writePath;
+    if (!(await isLockInUse(path))) return { kind: "done", value: undefined };
+    const info = await readLockInfo(path);
+    return "problem" in info ? { kind: "failed", message: info.problem } : { kind: "done", value: info };
+  };
+
+  /** The lock does not depend on the info file, which `holder` reads. Each write checks the lock itself. */
+  readonly confirm = async (): Promise<LockStatus> => "unknown";
 
   async unlock(id: string): Promise<UnlockResult> {
     const held = this.#held;

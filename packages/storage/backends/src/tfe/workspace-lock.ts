@@ -1,8 +1,9 @@
 import { setTimeout } from "node:timers/promises";
-import type { LockAttempt, LockInfo, LockStatus, StateLocking, UnlockResult } from "@landform/state";
+import type { LockAttempt, LockInfo, LockStatus, StateLocking, StoreResult, UnlockResult } from "@landform/state";
 import { memberAt } from "../json-document.js";
 import { type ApiResource, textOf } from "./json-api.js";
-import { isTfeError } from "./tfe-client.js";
+import { lockOfWorkspace, reasonsFor, startOfReason } from "./lock-reason.js";
+import { isTfeError, type TfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
 
 /** How long to wait, each time, for the server to process the last state version. It refuses to unlock until then. */
@@ -18,8 +19,7 @@ export class WorkspaceLock implements StateLocking {
   readonly #id: string;
   #isHeld = false;
   #isLost = false;
-  /** Unique to a run, and the only part of a lock that tells two runs of one user apart. */
-  #reason = "";
+  #startOfReason = "";
 
   constructor(workspace: ApiResource, connection: TfeConnection) {
     this.#connection = connection;
@@ -28,36 +28,55 @@ export class WorkspaceLock implements StateLocking {
     this.#id = `${connection.settings.organization}/${textOf(workspace, "name")}`;
   }
 
-  async tryLock({ id, who, operation }: LockInfo): Promise<LockAttempt> {
-    const reason = `Locked by landform (${who}, ${operation}, ${id})`;
-    this.#reason = reason;
-    const response = await this.#connection.client.call("POST", `${this.#actions}/lock`, { reason });
-    // After a lost answer, the retry conflicts with the run's own lock.
-    if (!isTfeError(response) || (response.status === 409 && (await this.#status()) === "held")) {
-      this.#isHeld = true;
-      return { kind: "locked", id: this.#id, diagnostics: [] };
-    }
+  async tryLock(info: LockInfo): Promise<LockAttempt> {
+    this.#startOfReason = startOfReason(info);
+    const response = await this.#requestLock(info);
+    if (!isTfeError(response)) return this.#hold();
     if (response.status !== 409) return { kind: "failed", message: response.message };
-    return { kind: "held", message: `workspace already locked (lock ID: "${this.#id}")`, retryLater: true };
+    const workspace = await this.#connection.client.resource("GET", this.#path);
+    // After a lost answer, the retry conflicts with the run's own lock.
+    if (this.#statusOf(workspace) === "held") return this.#hold();
+    const holder = isTfeError(workspace) ? undefined : lockOfWorkspace(workspace, this.#id);
+    const message = `workspace already locked (lock ID: "${this.#id}")`;
+    return { kind: "held", message, retryLater: true, ...(holder && { holder }) };
   }
 
+  async #requestLock(info: LockInfo): ReturnType<TfeConnection["client"]["call"]> {
+    const request = (reason: string) => this.#connection.client.call("POST", `${this.#actions}/lock`, { reason });
+    const [long, short] = reasonsFor(info);
+    const response = await request(long);
+    return isTfeError(response) && response.status === 422 && long !== short ? request(short) : response;
+  }
+
+  #hold(): LockAttempt {
+    this.#isHeld = true;
+    return { kind: "locked", id: this.#id, diagnostics: [] };
+  }
+
+  readonly holder = async (): Promise<StoreResult<LockInfo | undefined>> => {
+    const workspace = await this.#connection.client.resource("GET", this.#path);
+    if (isTfeError(workspace)) return { kind: "failed", message: workspace.message };
+    return { kind: "done", value: lockOfWorkspace(workspace, this.#id) };
+  };
+
   readonly confirm = async (): Promise<LockStatus> => {
-    const status = await this.#status();
+    const status = this.#statusOf(await this.#connection.client.resource("GET", this.#path));
     this.#isLost ||= status === "lost";
     return status;
   };
 
-  async #status(): Promise<LockStatus> {
-    const workspace = await this.#connection.client.resource("GET", this.#path);
+  #statusOf(workspace: ApiResource | TfeError): LockStatus {
     if (isTfeError(workspace)) return "unknown";
     if (memberAt(workspace.attributes, "locked") === false) return "lost";
     const reason = textOf(workspace, "locked-reason");
     if (reason === "") return "unknown";
-    return reason === this.#reason ? "held" : "lost";
+    return reason.startsWith(this.#startOfReason) ? "held" : "lost";
   }
 
-  async unlock(id: string): Promise<UnlockResult> {
+  async unlock(id: string, { isThaw = false } = {}): Promise<UnlockResult> {
     if (id !== this.#id) return failed(`the ID of this workspace's lock is "${this.#id}", not "${id}"`);
+    // Whoever froze the workspace needs no right to force its lock.
+    if (isThaw && (await this.#release([])).kind === "unlocked") return { kind: "unlocked" };
     if (!this.#isHeld) return this.#forceUnlock();
     if (this.#isLost) return { kind: "unlocked" };
     if (this.isStateOutdated)

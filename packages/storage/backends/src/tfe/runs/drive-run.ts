@@ -1,5 +1,7 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { frozenError } from "@landform/state";
 import { type ApiResource, textOf } from "../json-api.js";
+import { lockOfWorkspace } from "../lock-reason.js";
 import type { RemoteWorkspace } from "../remote-workspace.js";
 import type { Bookmark } from "./bookmark.js";
 import { askToContinue, checkNotFailed, confirmRun, stopRun } from "./decide-run.js";
@@ -25,6 +27,8 @@ type Outcome = WithDiagnostics<RunResult | undefined>;
 
 /** Upload a configuration, start a run and follow it to its end. */
 export async function startRun(given: RemoteWorkspace, request: RunRequest, control: PlanControl): Promise<Outcome> {
+  const frozen = request.purpose === "apply" ? freezeErrors(given) : [];
+  if (frozen.length > 0) return failed(frozen);
   const workspace = request.purpose === "plan" ? { ...given, client: given.client.forSpeculativePlan() } : given;
   const api = new RunApi(workspace, control.signal);
   const applies = request.purpose === "apply";
@@ -58,6 +62,8 @@ export async function applySavedRun(
   bookmark: Bookmark,
   control: RunControl,
 ): Promise<Outcome> {
+  const frozen = freezeErrors(workspace);
+  if (frozen.length > 0) return failed(frozen);
   const api = new RunApi(workspace, control.signal);
   const { diagnostics } = await withoutThrowing(async () => {
     checkPermissions(workspace, true);
@@ -69,6 +75,13 @@ export async function applySavedRun(
     await confirmRun(followed);
     return followApply(followed, []);
   });
+}
+
+/** The server would queue the run, and apply it at the thaw. */
+function freezeErrors({ resource, organization, name }: RemoteWorkspace): readonly Diagnostic[] {
+  const lock = lockOfWorkspace(resource, `${organization}/${name}`);
+  const error = lock && frozenError(lock, "landform");
+  return error === undefined ? [] : [error];
 }
 
 /** Do `work`, and stop the run if that is interrupted. Errors link to the run. */

@@ -1,0 +1,23 @@
+import { actOnLocksOfRoots } from "@landform/multi-root";
+import { lockActionFlags, lockActionOf, lockActionOptions } from "../arguments/lock-action.js";
+import { locksDocument, locksText } from "../views/locks-view.js";
+import { rootsCommand } from "./roots-command.js";
+
+export const stateLocks = rootsCommand({
+  synopsis: "state locks -all [options]",
+  summary: "Show who holds the lock of every root, or stop all applies",
+  caution: "A root that cannot be read, frozen or thawed fails the command, and stops no other.",
+  options: lockActionOptions,
+  flags: lockActionFlags,
+  mostArguments: 0,
+  printsDocument: () => true,
+  async run({ context, set, selection, run, flags }) {
+    const action = lockActionOf(context, flags);
+    const changes = action && (await actOnLocksOfRoots(set, selection, action, run));
+    if (action === undefined || changes === undefined) return 1;
+    run.showRepeats();
+    const locks = [...changes].map(([root, change]) => ({ root, change }));
+    context.terminal.out(flags.json ? locksDocument(locks, Date.now()) : locksText(locks, action, Date.now()));
+    return locks.every(({ change }) => change !== undefined) ? 0 : 1;
+  },
+});

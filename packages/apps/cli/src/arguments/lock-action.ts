@@ -1,0 +1,30 @@
+import { freezeReasonProblems, type LockAction } from "@landform/project";
+import { type FlagValues, flag } from "@landform/system";
+import type { CommandContext } from "../command.js";
+import { report, reportError } from "../views/report.js";
+import type { OptionHelp } from "./help.js";
+
+/** The flags of `state locks`, with and without `-all`. */
+export const lockActionFlags = { freeze: flag.optionalString(), thaw: flag.bool(), json: flag.bool() };
+
+export const lockActionOptions: readonly OptionHelp[] = [
+  {
+    flag: "-freeze=REASON",
+    text: "Stop all applies, also those of Terraform and OpenTofu, with a lock that stays until -thaw.",
+  },
+  { flag: "-thaw", text: "End a freeze. Other locks stay." },
+  { flag: "-json", text: "Print one JSON document." },
+];
+
+/** Undefined after errors, which were shown. */
+export function lockActionOf(
+  context: CommandContext,
+  { freeze: reason, thaw }: FlagValues<typeof lockActionFlags>,
+): LockAction | undefined {
+  if (reason === undefined) return { kind: thaw ? "thaw" : "read" };
+  if (thaw) return void reportError(context, "Invalid argument", "Use either -freeze or -thaw.");
+  // In `-freeze -json`, the second flag is the value of the first.
+  if (reason.startsWith("-"))
+    return void reportError(context, "Invalid argument", 'Give -freeze a reason that does not start with "-".');
+  return report(context, freezeReasonProblems(reason)) ? undefined : { kind: "freeze", reason };
+}

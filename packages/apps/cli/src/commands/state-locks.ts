@@ -1,0 +1,45 @@
+import { actOnLockOf, openProject } from "@landform/project";
+import { flag, parseFlags } from "@landform/system";
+import { lockActionFlags, lockActionOf, lockActionOptions } from "../arguments/lock-action.js";
+import type { Command } from "../command.js";
+import { projectOptions } from "../project-options.js";
+import { showLockHolder } from "../views/lock-wait.js";
+import { changeText, locksDocument } from "../views/locks-view.js";
+import { report } from "../views/report.js";
+import { usageError, wrongArguments } from "../views/usage-error.js";
+
+const flags = { ...lockActionFlags, "lock-timeout": flag.duration() };
+
+export const stateLocks: Command = {
+  usage: {
+    synopsis: "state locks [options]",
+    summary: "Show who holds the state's lock, or stop all applies",
+    description: [
+      "Shows the lock's holder, job, age and last heartbeat, without trying to take it.",
+      "A freeze stops no apply that is already running. It fails then, or waits with -lock-timeout.",
+    ],
+    options: [...lockActionOptions, { flag: "-lock-timeout=0s", text: "How long a freeze waits for a run's lock." }],
+  },
+  async run(given, argv) {
+    const context = { ...given, printsDocument: true };
+    const parsed = parseFlags(argv, flags);
+    if (parsed.error !== undefined) return usageError(context, stateLocks.usage, parsed.error);
+    if (parsed.args.length > 0)
+      return wrongArguments(context, stateLocks.usage, "This command takes no arguments. Quote a reason with spaces.");
+    const action = lockActionOf(context, parsed.flags);
+    if (action === undefined) return 1;
+    const { value: project } = await openProject(await projectOptions(context));
+    const sources = project.lookup;
+    if (report(context, project.rootErrors, { sources })) return 1;
+    const { environment, terminal } = context;
+    const { value: change, diagnostics } = await actOnLockOf(project, action, {
+      isDeclared: environment?.root.settings.workspace !== undefined,
+      timeoutMs: parsed.flags["lock-timeout"],
+      onWait: (holder) => showLockHolder(context, holder),
+    });
+    report(context, diagnostics, { sources });
+    if (parsed.flags.json) terminal.out(locksDocument([{ root: environment?.root.name ?? ".", change }], Date.now()));
+    else if (change !== undefined) terminal.out(`State: ${changeText(change, action, Date.now())}`);
+    return change === undefined ? 1 : 0;
+  },
+};

@@ -1,0 +1,121 @@
+import { escapeLine } from "@landform/diagnostics";
+import { formatPlainJson } from "@landform/json-output";
+import type { LockAction, LockChange, StateLock, TakenLock } from "@landform/project";
+
+/** The lock of one root. `change` is undefined if the command has failed there. */
+export interface RootLock {
+  readonly root: string;
+  readonly change: LockChange | undefined;
+}
+
+export function locksDocument(locks: readonly RootLock[], now: number): string {
+  const entries = locks.map(({ root, change }) => ({
+    root,
+    status: change?.lock.kind ?? "failed",
+    changed: change?.isChanged ?? false,
+    ...(change && isTaken(change.lock) && lockDocument(change.lock, now)),
+  }));
+  return `${formatPlainJson({ format_version: "1.0", locks: entries }, "indented")}\n`;
+}
+
+function lockDocument({ id, who, operation, job, created, lastHeartbeat, reason, info }: TakenLock, now: number) {
+  const beat = lastHeartbeat === "unknown" ? undefined : lastHeartbeat;
+  return {
+    id,
+    holder: who,
+    operation,
+    reason: reason ?? null,
+    job: { url: job.url ?? null, actor: job.actor ?? null, commit: job.commit ?? null },
+    created: created?.toISOString() ?? null,
+    age_seconds: created ? secondsSince(created, now) : null,
+    has_lease: lastHeartbeat !== undefined,
+    last_heartbeat: beat?.toISOString() ?? null,
+    heartbeat_age_seconds: beat ? secondsSince(beat, now) : null,
+    info,
+  };
+}
+
+/** Leaves out the roots about which there is nothing to say, and ends with a count of all. */
+export function locksText(locks: readonly RootLock[], action: LockAction, now: number): string {
+  const entries = locks.flatMap(({ root, change }) => {
+    const isQuiet = change === undefined || (change.lock.kind === "unlocked" && !change.isChanged);
+    return isQuiet ? [] : `${escapeLine(root)}: ${changeText(change, action, now)}`;
+  });
+  const groups = Map.groupBy(locks, ({ change }) => change?.lock.kind);
+  const counts = [...groups].flatMap(([kind, { length }]) => (kind ? `${length} ${countedAs[kind]}` : []));
+  const failed = (groups.get(undefined) ?? []).map(({ root }) => escapeLine(root));
+  const summary = [
+    ...(counts.length === 0 ? [] : [`Roots: ${counts.join(", ")}.\n`]),
+    ...(failed.length === 0 ? [] : [`${failureLabels[action.kind]}: ${failed.join(", ")}\n`]),
+  ];
+  return [...entries, ...summary].join("");
+}
+
+const countedAs: Readonly<Record<StateLock["kind"], string>> = {
+  locked: "locked",
+  frozen: "frozen",
+  unlocked: "not locked",
+  unknown: "unknown",
+  disabled: "without locking",
+};
+
+const failureLabels = { read: "Not read", freeze: "Not frozen", thaw: "Not thawed" } as const;
+
+export function changeText({ lock, isChanged }: LockChange, action: LockAction, now: number): string {
+  if (isChanged) return action.kind === "freeze" ? "frozen\n" : "thawed\n";
+  return (action.kind === "freeze" ? "already " : "") + lockText(lock, now);
+}
+
+/** Starts in lower case, and ends with a line break. */
+export function lockText(lock: StateLock, now: number): string {
+  if (!isTaken(lock)) return `${untakenTexts[lock.kind]}\n`;
+  const { kind, id, who, operation, job, created, lastHeartbeat, reason, info } = lock;
+  const purpose = kind === "locked" && operation !== "" ? ` (${operation})` : "";
+  const isDescribed = reason !== undefined || lastHeartbeat !== undefined || Object.keys(job).length > 0;
+  const facts = {
+    Reason: reason,
+    ID: id,
+    Job: job.url,
+    Actor: job.actor,
+    Commit: job.commit,
+    Age: created
+      ? `${ageText(created, now)}, since ${created.toISOString().slice(0, 19).replace("T", " ")} UTC`
+      : "unknown",
+    Heartbeat: kind === "frozen" ? undefined : heartbeatText(lastHeartbeat, now),
+    Info: isDescribed ? undefined : info,
+  };
+  const lines = Object.entries(facts).flatMap(([name, value]) => (value ? `  ${`${name}:`.padEnd(11)}${value}` : []));
+  return [`${kind} by ${who || "another run"}${purpose}`, ...lines].map((line) => `${escapeLine(line)}\n`).join("");
+}
+
+const untakenTexts = {
+  unlocked: "not locked",
+  unknown: "unknown, because this backend cannot show its lock",
+  disabled: "not locked, because this backend is configured without locking",
+} as const;
+
+function isTaken(lock: StateLock): lock is TakenLock {
+  return lock.kind === "locked" || lock.kind === "frozen";
+}
+
+function heartbeatText(last: TakenLock["lastHeartbeat"], now: number): string {
+  return last instanceof Date ? `${ageText(last, now)} ago` : (last ?? "none");
+}
+
+/** The two largest units, such as `3h 20m`. */
+function ageText(time: Date, now: number): string {
+  const seconds = secondsSince(time, now);
+  const parts = [
+    `${Math.floor(seconds / 86_400)}d`,
+    `${Math.floor(seconds / 3600) % 24}h`,
+    `${Math.floor(seconds / 60) % 60}m`,
+    `${seconds % 60}s`,
+  ];
+  const first = parts.findIndex((part) => !part.startsWith("0"));
+  return first === -1 ? "0s" : parts.slice(first, first + 2).join(" ");
+}
+
+/** The holder's clock may be ahead. */
+function secondsSince(time: Date, now: number): number {
+  return Math.max(0, Math.floor((now - time.getTime()) / 1000));
+}
