@@ -203,6 +203,7 @@ export async function closingSession(
   let code = 1;
   try {
     code = await use();
+    report(context, await session.copies.confirm());
     const { undoCommand, undoLifetime } = session.copies;
     if (undoCommand !== undefined) showUndo(context, undoCommand, undoLifetime);
   } finally {

@@ -79,9 +79,9 @@ export {
   taintProblems,
 } from "./operations/edit-state.js";
 export { importTargetProblem } from "./operations/import-target.js";
+export { discardCopies, listCopies } from "./operations/manage-copies.js";
 export { type Move, moveObjects } from "./operations/move-objects.js";
 export { pullState, pushState, readPushedState } from "./operations/push-state.js";
-export { describeLacked, discardCopies, listCopies, restoreCopy } from "./operations/restore-state.js";
 export { similarInstance } from "./operations/similar-instance.js";
 export { editProblems, type StateAccess, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
 export { deleteEmptyState, deleteWorkspace } from "./operations/workspaces.js";

@@ -170,7 +170,8 @@ export const commands: CommandTable = {
   },
   state: {
     summary: "Advanced state management",
-    description: "Commands that inspect and edit the state.",
+    description:
+      'Commands that inspect and edit the state. To go back to an earlier version, find it with "state history", and run "state recover -restore=VERSION".',
     members: {
       diff: entry("Compare two versions of the state", async () => (await manage()).stateDiff),
       history: entry("Show who has changed the state, and when", async () => (await manage()).stateHistory),
@@ -181,7 +182,7 @@ export const commands: CommandTable = {
       pull: entry("Print the stored state", async () => (await inspect()).statePull),
       push: entry("Store a state file", async () => (await manage()).statePush),
       recover: entry(
-        "Show, adopt or discard what interrupted runs have left",
+        "Restore an earlier state, or resolve interrupted runs",
         async () => (await manage()).stateRecover,
       ),
       "replace-provider": entry("Replace provider in the state", async () => (await manage()).stateReplaceProvider),

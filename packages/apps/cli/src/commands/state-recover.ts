@@ -35,7 +35,7 @@ const flags = {
 export const stateRecover: Command = withJsonOption({
   usage: {
     synopsis: "state recover [options] [ADDRESS... | ID...]",
-    summary: "Undo an edit of the state, or resolve interrupted runs",
+    summary: "Restore an earlier state, or resolve interrupted runs",
     description: [
       "Lists the changes of interrupted runs that are not in the state, and the copies from before edits of the state. Without options it takes no lock and changes nothing.",
       "A plan adds such changes by itself only if the state is the one that their run left. Otherwise an object may have been released since, and you decide.",
@@ -47,10 +47,13 @@ export const stateRecover: Command = withJsonOption({
         text: "Forget what interrupted runs have left, without touching any object. With addresses, forget only the records of those, which also accepts an unconfirmed object as it is. With IDs, delete those copies instead, or with the word copies all of them.",
       },
       {
-        flag: "-restore=ID",
-        text: 'Replace the state with a copy, or a version from "state history", and show which addresses change.',
+        flag: "-restore=VERSION",
+        text: 'Replace the state, even a damaged one, and show which addresses change. VERSION is a serial or an ID from "state history", the ID of a copy, or a file.',
       },
-      { flag: "-auto-approve", text: "With -restore, do not ask if that version lacks objects of the state." },
+      {
+        flag: "-auto-approve",
+        text: "With -restore, do not ask before objects are forgotten or a damaged state is replaced.",
+      },
       { flag: "-dry-run", text: "With -restore, only show what would change." },
       remoteVersionOption,
       ...stateOptions.filter((option) => !option.flag.startsWith("-state-out")),
@@ -73,16 +76,16 @@ export const stateRecover: Command = withJsonOption({
       return wrongArguments(context, usage, "Give -discard either addresses or the IDs of copies.");
     if (id !== undefined) {
       const use = (session: StateSession, project: Project) =>
-        restore(context, session, project, { id, dryRun, isApproved });
+        restore(context, session, project, { name: id, dryRun, isApproved });
       return withStateToChange(context, parsed.flags, "state-restore", use, { mayBeAbsent: true });
     }
     const diags = new DiagnosticList();
     const addresses = (areCopies ? [] : parsed.args).flatMap((text) => parseAbsResourceInstance(text, diags) ?? []);
     if (report(context, diags.items)) return 1;
     const names = addresses.length === 0 ? undefined : addresses.map((address) => formatAbsResourceInstance(address));
-    const use = async (session: StateSession) => {
+    const use = async (session: StateSession, project: Project) => {
       if (adopt) return adoptObjects(context, session, names);
-      if (!discard) return showAll(context, session);
+      if (!discard) return showAll(context, session, project);
       if (parsed.args.length === 0) return discardAll(context, session);
       if (names !== undefined) return discardSome(context, session, names);
       return deleteCopies(context, session, parsed.args.includes("copies") ? undefined : parsed.args);
@@ -93,7 +96,13 @@ export const stateRecover: Command = withJsonOption({
   },
 });
 
-async function showAll(context: CommandContext, session: StateSession): Promise<number> {
+async function showAll(context: CommandContext, session: StateSession, project: Project): Promise<number> {
+  if (session.manager.damage !== undefined) {
+    const { damageWarnings } = await import("@landform/project/history");
+    report(context, damageWarnings(project, session));
+    await showCopies(context, session, false);
+    return 0;
+  }
   const pending = await findPending(session);
   const code = show(context, session, pending);
   await showCopies(context, session, isDenied(pending.diagnostics));

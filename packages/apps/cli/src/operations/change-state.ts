@@ -66,7 +66,7 @@ export async function withStateToChange(
   if (session === undefined) return 1;
   return closingSession(context, session, async () => {
     if (!mayBeAbsent && !session.manager.exists) return reportNoState(context);
-    if (isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.manager.state);
+    if (isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.latestState);
     return use(session, project);
   });
 }

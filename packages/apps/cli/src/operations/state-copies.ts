@@ -1,14 +1,13 @@
 import { escapeLine } from "@landform/diagnostics";
 import {
-  describeLacked,
   discardCopies,
   hideKeys,
   listCopies,
   type Project,
-  restoreCopy,
   type StateCopy,
   type StateSession,
 } from "@landform/project";
+import type { ReadVersion } from "@landform/project/history";
 import { isReadOnlyMode } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { sentence, showMessage } from "../views/message.js";
@@ -44,7 +43,8 @@ function describe({ id, created, operation, who }: StateCopy): string {
 const verbs = { added: ["Added", "add"], removed: ["Removed", "remove"], changed: ["Changed", "change"] } as const;
 
 interface RestoreRequest {
-  readonly id: string;
+  /** A serial, an ID or a file. */
+  readonly name: string;
   readonly dryRun: boolean;
   readonly isApproved: boolean;
 }
@@ -56,41 +56,44 @@ export async function restore(
   project: Project,
   request: RestoreRequest,
 ) {
-  const { id, dryRun, isApproved } = request;
-  const canAsk = mayPrompt(context) && context.terminal.interactive;
-  const mayForget = async (addresses: readonly string[]): Promise<boolean> => {
-    const description = `${describeLacked(addresses)}\nOnly 'yes' will be accepted to confirm.`;
+  const { name, dryRun, isApproved } = request;
+  const { restoreVersion } = await import("@landform/project/history");
+  const confirm = async (risks: string): Promise<boolean> => {
+    const description = `${risks}\nOnly 'yes' will be accepted to confirm.`;
     return isApproved || (await ask({ query: "Do you want to restore this version?", description }, context)) === "yes";
   };
-  const options = { dryRun, mayForget: isApproved || canAsk ? mayForget : undefined };
-  const { value: differences, diagnostics } = await restoreCopy(session, id, options);
-  const shown = differences && isReadOnlyMode(context.env) ? await shownAddresses(project, session, id) : undefined;
-  for (const { address: stored, change } of differences ?? []) {
+  const canAsk = mayPrompt(context) && context.terminal.interactive;
+  const approve = isApproved || canAsk ? confirm : howToApprove;
+  const { value, diagnostics } = await restoreVersion(project, session, name, { dryRun, approve });
+  const shown =
+    value && isReadOnlyMode(context.env) ? await shownAddresses(project, session, value.version) : undefined;
+  for (const { address: stored, change } of value?.differences ?? []) {
     const address = escapeLine(shown?.get(stored) ?? hideKeys(stored, project));
     const [done, planned] = verbs[change];
     showMessage(context, sentence(dryRun ? `Would ${planned} ${address}` : `${done} ${address}`));
   }
-  if (report(context, diagnostics) || differences === undefined) return 1;
-  if (differences.length === 0)
-    showMessage(context, sentence("The copy has the same objects and outputs as the state."));
-  if (!dryRun) showMessage(context, sentence(`Restored the state from copy ${id}.`));
+  if (report(context, diagnostics) || value === undefined) return 1;
+  if (value.differences.length === 0)
+    showMessage(context, sentence("That version has the same objects and outputs as the state."));
+  const source = `${value.isCopy ? "copy " : ""}${escapeLine(value.version.id)}`;
+  if (!dryRun) showMessage(context, sentence(`Restored the state from ${source}.`));
   return 0;
 }
+
+const howToApprove = 'To restore it anyway, run "state recover -restore" in a terminal, or with -auto-approve.';
 
 /** The addresses of an earlier state, without the keys that come from secrets. */
 async function shownAddresses(
   project: Project,
   session: StateSession,
-  id: string,
+  { contents }: ReadVersion,
 ): Promise<ReadonlyMap<string, string>> {
-  const { findVersion, VersionReader, viewerFor } = await import("@landform/project/history");
+  const { VersionReader, viewerFor } = await import("@landform/project/history");
   const { compareStates } = await import("@landform/plan/state-view");
+  if (contents === undefined) return new Map();
   const reader = new VersionReader(project, session);
-  const found = await findVersion(reader, id);
-  const version = found.kind === "done" ? found.value.contents : undefined;
-  if (version === undefined) return new Map();
-  const viewer = await viewerFor(reader, compareStates(version, reader.current.contents), { showsValues: false });
-  return new Map(Array.from(version.entries, ([address, entry]) => [address, viewer.address(entry, version)]));
+  const viewer = await viewerFor(reader, compareStates(contents, reader.current.contents), { showsValues: false });
+  return new Map(Array.from(contents.entries, ([address, entry]) => [address, viewer.address(entry, contents)]));
 }
 
 /** Delete the copies with these IDs, or all. Returns the exit code. */

@@ -16,7 +16,9 @@ import {
   type ProjectOptions,
   type RunSettings,
   readsOtherStates,
+  type StateAccess,
   type StateOperation,
+  type StateOptions,
   StateSession,
   stateOptionsFor,
   type VariableOption,
@@ -220,11 +222,13 @@ export class Runner {
     project: Project,
     operation: StateOperation | "read",
     use: (session: StateSession) => Promise<T>,
+    overrides: Partial<StateAccess> & Pick<StateOptions, "acceptsDamage"> = {},
   ): Promise<T> {
-    const access = this.stateAccess(call);
+    const access = { ...this.stateAccess(call), ...overrides };
     const opened = await StateSession.open(project, {
       ...(operation !== "read" &&
         stateOptionsFor(operation, { ...access, ignoreRemoteVersion: false, signal: call.signal })),
+      ...(access.acceptsDamage === true && { acceptsDamage: true }),
       ...(access.journal === false && { journal: false }),
       onNotice: (warning) => call.record([warning]),
     });

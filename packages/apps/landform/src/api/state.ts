@@ -37,7 +37,6 @@ import {
   readPushedState,
   removeInstances,
   replaceProvider,
-  restoreCopy,
   SchemaCatalog,
   type StateCopy,
   type StateEdit,
@@ -63,6 +62,20 @@ export interface StateResource {
   /** An attribute with a sensitive part is hidden as a whole, like a sensitive output. */
   readonly values: PlainObject;
 }
+
+/** The options of `state recover -restore`. */
+interface RestoreOptions extends CallOptions {
+  /** Go on although objects are forgotten, or a damaged state is replaced. */
+  readonly autoApprove?: boolean | undefined;
+  /** Only return what would change. */
+  readonly dryRun?: boolean | undefined;
+  /** `false`: take no lock, as under a freeze. */
+  readonly lock?: boolean | undefined;
+  /** A file for the state that is replaced. */
+  readonly backupPath?: string | undefined;
+}
+
+const restoreKeys = [...callKeys, "autoApprove", "dryRun", "lock", "backupPath"];
 
 /** Reads and edits the state of the project's workspace. Edits lock it and keep a backup, as the command line does. */
 export class ProjectState {
@@ -179,14 +192,30 @@ export class ProjectState {
 
   /** The states from before the last edits, newest first. */
   copies(options: CallOptions = {}): Promise<readonly StateCopy[]> {
-    return readState(this.#runner, options, async (session, _, call) => call.take(await listCopies(session)));
+    return this.#runner.call(options, callKeys, async (call) => {
+      const project = await this.#runner.loadForState(call, "read");
+      const list = async (session: StateSession) => call.take(await listCopies(session));
+      return this.#runner.withState(call, project, "read", list, { acceptsDamage: true });
+    });
   }
 
-  /** Replace the state with one of `copies`. Returns the addresses that change. */
-  restore(id: string, options: CallOptions = {}): Promise<readonly StateDifference[]> {
-    return this.#locked("state-restore", options, async (session, _, call) => {
-      call.checkString("The ID of a copy", id);
-      return call.take(await restoreCopy(session, id));
+  /**
+   * Replace the state, even a damaged one. `version` is a serial, the ID of a version or of one of `copies`, or a file.
+   * Returns the addresses that change.
+   */
+  restore(version: string | number, options: RestoreOptions = {}): Promise<readonly StateDifference[]> {
+    return this.#runner.queueChange(options, restoreKeys, async (call) => {
+      const { autoApprove, dryRun, lock, backupPath } = options;
+      const name = typeof version === "number" ? String(version) : version;
+      call.checkString("The version", name);
+      if (backupPath !== undefined) call.checkString("backupPath", backupPath);
+      const project = await this.#runner.loadForState(call, "edit");
+      const { restoreVersion } = await import("@landform/project/history");
+      const approve = autoApprove === true ? async () => true : "To restore it anyway, set the option autoApprove.";
+      const restore = async (session: StateSession) =>
+        call.take(await restoreVersion(project, session, name, { dryRun, approve })).differences;
+      const access = { lock: lock !== false, isDryRun: dryRun, backupPath };
+      return this.#runner.withState(call, project, "state-restore", restore, access);
     });
   }
 

@@ -148,14 +148,12 @@ it.each([
   expect([await state.copies(), copyFiles(), warnings]).toEqual([[], [], ["No copy of the state is kept"]]);
 });
 
-it("deletes the expired copies of another state in an apply, and not in a plan", async () => {
+it("deletes the expired copies of another state in a plan", async () => {
   await (await applied()).state.remove("terraform_data.a[0]");
   wait(29);
   const { project } = await applied();
   wait(2);
   await project.plan();
-  expect(copyFiles()).toHaveLength(2);
-  await project.apply();
   expect(copyFiles()).toEqual([]);
 });
 
@@ -196,7 +194,7 @@ it("keeps five copies and the first of a series, and warns only if an apply came
   expect(await state.restore(copies[5].id)).toHaveLength(7);
   expect(warnings).toEqual([]);
   await project.apply({ variables: { input: "other" } });
-  await state.restore(copies[0].id);
+  await state.restore(copies[0].id, { autoApprove: true });
   expect(warnings).toEqual(["The state has changed again since this copy"]);
   await expect(state.restore(copies[4].id)).rejects.toThrow("has no copy");
   expect(await state.discardCopies()).toHaveLength(6);
@@ -263,7 +261,7 @@ it.each([
   expect(await numbersOf(state)).toEqual(want);
 });
 
-it("deletes a copy in the first write after 30 days, unless it is of version 1", async () => {
+it("deletes a copy in the first run after 30 days, unless it is of version 1", async () => {
   const { server, project, state } = await applied();
   server.objects.set("copy-1-abcdef-plain-head", Buffer.from("{}"));
   await state.remove("terraform_data.a[0]");
@@ -271,8 +269,6 @@ it("deletes a copy in the first write after 30 days, unless it is of version 1",
   await project.apply();
   wait(2);
   await project.plan();
-  expect(await numbersOf(state)).toEqual([2, 1]);
-  await project.apply();
   expect(await numbersOf(state)).toEqual([1]);
 });
 

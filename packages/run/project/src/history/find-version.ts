@@ -11,7 +11,7 @@ import type { ReadVersion, VersionReader } from "./version-reader.js";
 const serialPattern = /^\d{1,12}$/;
 const parallelReads = 16;
 
-/** The version that a serial, a file's path or an ID names. A serial that was used twice names its newest version. */
+/** The version that a serial, a file's path or an ID names. A serial that was used twice names its newest readable version. */
 export async function findVersion(reader: VersionReader, name: string): Promise<HistoryResult<ReadVersion>> {
   const found = serialPattern.test(name) ? await withSerial(reader, Number(name)) : await named(reader, name);
   if (found.kind !== "done") return found;
@@ -41,11 +41,16 @@ async function named(reader: VersionReader, id: string): Promise<HistoryResult<R
 }
 
 async function withSerial(reader: VersionReader, serial: number): Promise<HistoryResult<ReadVersion | undefined>> {
+  let unreadable: ReadVersion | undefined;
   const search = async (versions: readonly Version[]): Promise<HistoryResult<ReadVersion | undefined> | undefined> => {
     const serials = await Promise.all(versions.map(async (each) => [each, await reader.serialOf(each)] as const));
     for (const [version, found] of serials) {
       if (found.kind !== "done") return found;
-      if (found.value === serial) return reader.read({ ...version, serial });
+      if (found.value !== serial) continue;
+      // A version that is cut off has the serial of the whole one.
+      const read = await reader.read({ ...version, serial });
+      if (read.kind !== "done" || read.value?.contents !== undefined) return read;
+      unreadable ??= read.value;
     }
     return undefined;
   };
@@ -55,7 +60,7 @@ async function withSerial(reader: VersionReader, serial: number): Promise<Histor
     const found = batch.push(listed.value) < parallelReads ? undefined : await search(batch.splice(0));
     if (found !== undefined) return found;
   }
-  return (await search(batch)) ?? { kind: "done", value: undefined };
+  return (await search(batch)) ?? { kind: "done", value: unreadable };
 }
 
 function failure(summary: string, detail: string): HistoryProblem {

@@ -1,5 +1,6 @@
 export { damageWarnings } from "./damage-warnings.js";
 export { findVersion } from "./find-version.js";
 export { viewerFor } from "./known-secrets.js";
+export { restoreVersion } from "./restore-version.js";
 export { type ReadVersion, VersionReader } from "./version-reader.js";
 export { type Limit, type Step, usualLimit, walkHistory } from "./walk-history.js";

@@ -10,6 +10,8 @@ import type { StateSession } from "../state/state-session.js";
 export interface ReadVersion extends Version {
   /** Undefined if it is unreadable. */
   readonly contents: StateContents | undefined;
+  /** Set if it was read from a snapshot. */
+  readonly file?: StateFile;
   /** Why it is, on one line, such as that its key is gone. */
   readonly unreadable?: string;
 }
@@ -59,7 +61,7 @@ export class VersionReader {
     const read = await readPushedState(this.project, bytes);
     if (read.kind !== "read")
       return { ...version, contents: undefined, unreadable: read.message.replace(/\s*\n(?:- )?/g, " ") };
-    return { ...version, serial: read.file.serial, contents: this.#contentsOf(read.file) };
+    return { ...version, serial: read.file.serial, file: read.file, contents: this.#contentsOf(read.file) };
   }
 
   #contentsOf(file: StateFile | undefined): StateContents {

@@ -29,16 +29,17 @@ export async function readPushedState(
 
 /**
  * Replace the stored state. Without `force`, a file with another lineage or an older serial is refused.
- * With `isRestore`, it is an earlier version of this state, and keeps that version's record of marks.
+ * With `restoredSerial`, it is an earlier version of this state. It gets that serial, and keeps that version's record of marks.
  */
 export async function pushState(
   session: StateSession,
   file: StateFile,
   force: boolean,
-  { isRestore = false } = {},
+  { restoredSerial }: { readonly restoredSerial?: number } = {},
 ): Promise<readonly Diagnostic[]> {
   const { manager } = session;
-  const base = manager.stored;
+  const base = session.latest;
+  const isRestore = restoredSerial !== undefined;
   const refusal = manager.replace(file, { force: force || session.completesRecovery(file) });
   if (refusal !== undefined) {
     const detail = `${refusal}.\n\nCheck the file and the workspace. With -force, the file replaces the stored state, and objects that it lacks are no longer managed.`;
@@ -49,8 +50,8 @@ export async function pushState(
   // A serial that is used a second time would revive the plans that were saved for it, also in other tools.
   const { exists, storedSerial } = manager;
   const saved = await manager.persist({
-    raisesSerial: file.serial < storedSerial,
-    minimumSerial: exists ? storedSerial + 1 : 0,
+    raisesSerial: isRestore || file.serial < storedSerial,
+    minimumSerial: restoredSerial ?? (exists ? storedSerial + 1 : 0),
   });
   const next = hasErrors(saved) ? undefined : manager.stored;
   const warnings = next ? await session.marks.afterPush(base, next, isRestore ? file : undefined) : [];

@@ -72,6 +72,7 @@ export function stateOptionsFor(operation: StateOperation, access: StateAccess):
   const backupPath = editsFile && access.backupPath === "-" ? undefined : access.backupPath;
   const surgery = surgeries[operation];
   const mayWrite = !readOnlyOperations.has(operation) && access.isDryRun !== true;
+  const readsPast = operation === "state-restore" || (operation === "state-resolve" && !mayWrite);
   const command =
     operation === "state-restore" || operation === "state-resolve" ? "state recover" : commandOfOperation(operation);
   return {
@@ -88,6 +89,7 @@ export function stateOptionsFor(operation: StateOperation, access: StateAccess):
     ...(readOnlyOperations.has(operation) && { onlyPlans: true }),
     ...(mayWrite && { intent: { command } }),
     ...(operation === "state-resolve" && { recovers: false }),
+    ...(readsPast && { acceptsDamage: true }),
     ...(journalOperations.has(operation) && { findsSideObjects: true }),
     ...(surgery !== undefined && { surgery }),
     ...(access.ignoreRemoteVersion === true && { ignoresRemoteVersion: true }),

@@ -111,7 +111,7 @@ async function reviewAndApply(
     request.goal === "refresh" ? refreshStep(approved, session) : applyStep(approved, session, request, hooks);
   const { state, counts, standing, stateJson, diagnostics: found } = await step;
   if (stateJson !== undefined) hooks.onUnsavedState(stateJson);
-  hooks.report(found, "apply");
+  hooks.report([...found, ...(await session.copies.confirm())], "apply");
   const { undoCommand, undoLifetime } = session.copies;
   if (undoCommand !== undefined) {
     if (hooks.showUndo) hooks.showUndo(undoCommand, undoLifetime);

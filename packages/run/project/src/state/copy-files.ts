@@ -5,12 +5,16 @@ import { fileProblem } from "@landform/diagnostics";
 import type { SideObjects, StoreResult } from "@landform/state";
 import { writeInPlace } from "@landform/system";
 
+export interface CopyFiles extends SideObjects {
+  pathOf(name: string): string;
+}
+
 export function copiesDirectory(stateFile: string): string {
   return `${stateFile}.copies`;
 }
 
 /** The files that hold the copies of a local state. */
-export function copyFiles(stateFile: string): SideObjects {
+export function copyFiles(stateFile: string): CopyFiles {
   const directory = copiesDirectory(stateFile);
   return filesIn(directory, "", async () => {
     await mkdir(directory, { recursive: true });
@@ -18,7 +22,7 @@ export function copyFiles(stateFile: string): SideObjects {
 }
 
 /** The files that start with `prefix`, in a directory that only this user can read. */
-export function privateCopyFiles(directory: string, prefix: string): SideObjects {
+export function privateCopyFiles(directory: string, prefix: string): CopyFiles {
   return filesIn(directory, prefix, async () => {
     await mkdir(directory, { recursive: true, mode: 0o700 });
     await chmod(directory, 0o700);
@@ -26,7 +30,7 @@ export function privateCopyFiles(directory: string, prefix: string): SideObjects
 }
 
 /** Git ignores these files. */
-function filesIn(directory: string, prefix: string, makeDirectory: () => Promise<void>): SideObjects {
+function filesIn(directory: string, prefix: string, makeDirectory: () => Promise<void>): CopyFiles {
   const fileOf = (name: string) => path.join(directory, prefix + name);
   const ignoreFile = path.join(directory, ".gitignore");
   async function attempt<T>(work: () => Promise<T>): Promise<StoreResult<T>> {
@@ -37,6 +41,7 @@ function filesIn(directory: string, prefix: string, makeDirectory: () => Promise
     }
   }
   return {
+    pathOf: fileOf,
     put: (name, data) =>
       attempt(async () => {
         await makeDirectory();

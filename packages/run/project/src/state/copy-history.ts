@@ -1,6 +1,6 @@
 import type { SideObjects, StateVersions, StoreResult } from "@landform/state";
 import { isComplete } from "./copy-names.js";
-import { findCopies, readHead, readSnapshot, type WrittenCopy } from "./copy-objects.js";
+import { damagedDigest, findCopies, readHead, readSnapshot, type WrittenCopy } from "./copy-objects.js";
 import { leadsTo, mostCopies } from "./copy-retention.js";
 
 /** An earlier state that can be restored. */
@@ -45,7 +45,8 @@ export function historyInObjects(objects: SideObjects): CopyHistory {
     async list() {
       const found = await readHeads();
       if (found.kind !== "done") return found;
-      const value = found.value.map(({ copy, head }) => {
+      const restorable = found.value.filter(({ head }) => head?.before !== damagedDigest);
+      const value = restorable.map(({ copy, head }) => {
         const { operation, who, created } = head ?? { operation: "(unreadable)", who: "", created: "" };
         return { id: copy.id, operation, who, created };
       });

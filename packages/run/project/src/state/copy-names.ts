@@ -36,6 +36,10 @@ export function isCopyName(file: string): boolean {
   return namePattern.test(withoutStateDigest(file));
 }
 
+export function isCopyId(text: string): boolean {
+  return /^\d+-[0-9a-f]{6}$/.test(text);
+}
+
 /** The files of a remote state's copies start with a digest that identifies the state. */
 export function withoutStateDigest(file: string): string {
   return file.replace(/^[0-9a-f]{32}\./, "");

@@ -17,6 +17,9 @@ export interface CopyHead {
   readonly unbrokenSince?: number | undefined;
 }
 
+/** In place of `before`: the copy holds the bytes of a damaged state. It is not compressed, so that a person can read it. */
+export const damagedDigest = "damaged";
+
 export interface WrittenCopy {
   readonly copy: CopyObjects;
   readonly head: CopyHead;
@@ -40,9 +43,9 @@ export async function writeCopy(
   snapshot: Uint8Array,
   facts: Omit<CopyHead, "version" | "parts">,
 ): Promise<StoreResult<WrittenCopy>> {
-  const head: CopyHead = { version: 2, ...facts, parts: 1 };
+  const head: CopyHead = { version: facts.before === damagedDigest ? 1 : 2, ...facts, parts: 1 };
   const contents = new Map<string, Uint8Array>([
-    [nameOf(copy, 0), (await import("node:zlib")).gzipSync(snapshot)],
+    [nameOf(copy, 0), head.version === 1 ? snapshot : (await import("node:zlib")).gzipSync(snapshot)],
     [nameOf(copy, "head"), Buffer.from(JSON.stringify(head))],
   ]);
   const complete = { ...copy, names: [...contents.keys()] };

@@ -5,8 +5,9 @@ import { type CopyLabel, type CopyObjects, isComplete } from "./copy-names.js";
 import type { CopyHead, WrittenCopy } from "./copy-objects.js";
 
 export const mostCopies = 5;
-const lifetimeDays = 30;
+export const lifetimeDays = 30;
 const hourMs = 3_600_000;
+export const lifetimeMs = lifetimeDays * 24 * hourMs;
 
 /** How a state is encrypted. */
 export interface Protection {
@@ -40,7 +41,7 @@ export function outdatedCopies(copies: readonly CopyObjects[], current: Protecti
 }
 
 export function hasExpired({ label }: CopyObjects): boolean {
-  return label !== undefined && Date.now() - label.time * 1000 > lifetimeDays * 24 * hourMs;
+  return label !== undefined && Date.now() - label.time * 1000 > lifetimeMs;
 }
 
 /** All but the newest copies, those that start the newest series, and the one after the last pause. */

@@ -1,17 +1,27 @@
 import { devNull } from "node:os";
 import path from "node:path";
 import { newLockInfo } from "@landform/backends";
-import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, once } from "@landform/diagnostics";
 import { commandOf, shellWord } from "@landform/dialect";
 import type { Encryption } from "@landform/encryption";
-import { contentDigest, type State, type StateManager, type StoreResult, statesEqual } from "@landform/state";
-import { replaceFile } from "@landform/system";
-import type { Project } from "../project.js";
-import { copyFiles } from "./copy-files.js";
-import { type CopyHistory, historyInObjects, historyInVersions } from "./copy-history.js";
-import { type CopyObjects, copiesIn, isComplete, newCopy } from "./copy-names.js";
 import {
+  contentDigest,
+  type State,
+  type StateFile,
+  type StateManager,
+  type StoreResult,
+  statesEqual,
+} from "@landform/state";
+import { isReadOnlyMode, replaceFile } from "@landform/system";
+import type { Project } from "../project.js";
+import { type CopyFiles, copyFiles } from "./copy-files.js";
+import { type CopyHistory, historyInObjects, historyInVersions, type StateCopy } from "./copy-history.js";
+import { damageKept, damageNotKept, noSuchCopy, notKept, versionsRemain } from "./copy-messages.js";
+import { type CopyObjects, copiesIn, isComplete, nameOf, newCopy } from "./copy-names.js";
+import {
+  type CopyHead,
   correctHead,
+  damagedDigest,
   deleteCopies,
   readHead,
   sideObjectsForCopies,
@@ -23,11 +33,13 @@ import {
   currentProtection,
   describeLifetime,
   leadsTo,
+  mostCopies,
   outdatedCopies,
   predecessorOf,
   surplusCopies,
 } from "./copy-retention.js";
-import { deleteExpiredCopies, deleteMachineCopies } from "./machine-copies.js";
+import { editedVersions, findKeptVersion, type KeptVersion } from "./kept-version.js";
+import { deleteExpiredCopies, deleteMachineCopies, lineageOfCopies } from "./machine-copies.js";
 import type { OpenedStore, StoreOptions } from "./open-store.js";
 import type { RecoverySettings } from "./recovery-settings.js";
 
@@ -45,12 +57,17 @@ interface CopyParts extends OpenedStore {
   readonly encryption: Encryption;
 }
 
+type KeepCopy = () => Promise<readonly Diagnostic[]>;
+
 /** Keeps the state that a session is about to replace, so that a mistake can be undone. */
 export class SessionCopies {
   readonly #parts: CopyParts;
   readonly #manager: StateManager;
   /** A state's copies depend on its lineage, so this changes when the state is read or replaced. */
   #places = new CopyPlaces(undefined, undefined);
+  #files: CopyFiles | undefined;
+  /** The version that stands in for a copy, until `confirm`. */
+  #unconfirmed: { readonly version: KeptVersion; readonly keepCopy: KeepCopy } | undefined;
   /** The side objects that the session has listed at its start. */
   #sideObjects: StoreResult<readonly string[]> | undefined;
   #undoCommand: string | undefined;
@@ -66,7 +83,29 @@ export class SessionCopies {
 
   get history(): CopyHistory {
     const { versions } = this.#parts.store;
-    return versions ? historyInVersions(versions) : historyInObjects(this.#places);
+    if (versions !== undefined) return historyInVersions(versions);
+    const inObjects = async (): Promise<CopyHistory> => {
+      await this.#findCopiesOfLostState();
+      return historyInObjects(this.#places);
+    };
+    return {
+      list: async () => (await inObjects()).list(),
+      read: async (id, current) => (await inObjects()).read(id, current),
+    };
+  }
+
+  /** The versions of a bucket that stand in for the copies of recent edits, newest first. */
+  async inBucket(): Promise<readonly StateCopy[]> {
+    return this.#parts.settings.isDeclined ? [] : editedVersions(this.#parts.store, 2 * mostCopies);
+  }
+
+  /** Whether a bucket's last write is an edit that has replaced `state`. One state can have several IDs there. */
+  async isBeforeLastEdit(state: State): Promise<boolean> {
+    const { store } = this.#parts;
+    const [version] = await editedVersions(store, 1);
+    const read = version && (await store.history?.read(version.id));
+    const decoded = read?.kind === "done" && read.value ? await this.#manager.decode(read.value) : undefined;
+    return decoded?.value !== undefined && statesEqual(decoded.value.state, state);
   }
 
   /** Why the last use of `history` may have missed copies. */
@@ -93,34 +132,34 @@ export class SessionCopies {
   /** Write the file of `-backup` for a remote state; a local store does so itself. After an error, do not change the state. */
   async backUp(): Promise<readonly Diagnostic[]> {
     const file = this.#backupFile;
-    if (file === undefined) return [];
+    if (file === undefined || this.#parts.store.writesUnchanged) return [];
     const { value: snapshot, diagnostics } = await this.#manager.encodeStored();
-    try {
-      if (snapshot !== undefined) await replaceFile(file, snapshot, { mode: 0o600 });
-      return diagnostics;
-    } catch (error) {
-      const detail = `${fileProblem(error, file)}. The state is unchanged. Choose another path for -backup.`;
-      return [{ severity: "error", summary: "Failed to write the backup", detail }];
-    }
+    return snapshot === undefined ? diagnostics : writeBackup(file, snapshot);
   }
 
-  /** Call before `next` replaces the stored state. Only a failed `-backup` is an error. */
+  /** Call before `next` replaces the stored state. It is an error if `-backup` fails, or a damaged state cannot be kept. */
   async keep(next: State, operation = this.#parts.options.surgery): Promise<readonly Diagnostic[]> {
     const problems = await this.backUp();
-    const { stored, lineage } = this.#manager;
-    if (hasErrors(problems) || operation === undefined || stored === undefined) return problems;
+    const { stored, damage, lineage } = this.#manager;
+    if (hasErrors(problems) || operation === undefined) return problems;
+    if (damage !== undefined) return this.#keepDamaged(damage.bytes, next, operation);
+    if (stored === undefined) return [];
     if (this.#parts.settings.stateCopies === "off") return this.#keepNone();
     if (!this.#wantsCopies || (stored.lineage === lineage && statesEqual(stored.state, next))) return [];
-    const kept = await this.#store(stored.state, next, operation);
-    if (kept.kind === "done") {
-      this.#undoCommand = this.restoreCommand(kept.value);
-      return this.#own === undefined ? [] : this.#prune(surplusCopies([this.#own.copy, ...this.#existing]));
-    }
-    // A refresh is an apply, which is quiet where a rule allows no copy.
-    if (this.#backupFile === undefined)
-      return kept.kind === "denied" && operation === "refresh" ? [] : [notKept(kept.message)];
-    this.#undoCommand = this.#command("push -force", shellWord(this.#backupFile));
+    const keepCopy = () => this.#keepCopy(stored, next, operation);
+    const version = await this.#findVersion(keepCopy);
+    if (version === undefined) return keepCopy();
+    this.#undoCommand = this.restoreCommand(version);
     return [];
+  }
+
+  /** Call after the write, and before `undoCommand`. Writes a copy after all if the bucket has not kept its version. */
+  async confirm(): Promise<readonly Diagnostic[]> {
+    const unconfirmed = this.#unconfirmed;
+    this.#unconfirmed = undefined;
+    if (unconfirmed === undefined || (await unconfirmed.version.isKept())) return [];
+    this.#undoCommand = undefined;
+    return (await unconfirmed.keepCopy()).map((problem) => ({ ...problem, severity: "warning" }));
   }
 
   /** Delete the copies with these IDs, or all, without reading them. Returns their IDs. An unknown ID is a failure. */
@@ -155,15 +194,23 @@ export class SessionCopies {
 
   /** Call with the side objects that the session has listed at its start, so that `finish` needs no listing. */
   async noteExisting(sideObjects: StoreResult<readonly string[]>): Promise<void> {
+    const { project, options, stateFile } = this.#parts;
     this.#sideObjects = sideObjects;
+    // An edit deletes them at its end, so that a restore still finds the copy that it names.
+    if (options.surgery === undefined && !isReadOnlyMode(project.env))
+      await deleteExpiredCopies(project.env, stateFile);
     await this.#findCopies();
   }
 
   /** Call before unlocking. If the session has saved the state, deletes the copies that have expired or are not encrypted like it. */
   async finish(): Promise<readonly Diagnostic[]> {
+    return [...(await this.confirm()), ...(await this.#tidy())];
+  }
+
+  async #tidy(): Promise<readonly Diagnostic[]> {
     const { written } = this.#manager;
     if (written === undefined) return [];
-    await deleteExpiredCopies(this.#parts.project.env);
+    if (this.#parts.options.surgery !== undefined) await deleteExpiredCopies(this.#parts.project.env);
     // The outputs that a refresh stores are not known beforehand.
     if (this.#own !== undefined) await correctHead(this.#places, this.#own, contentDigest(this.#manager.state));
     if (this.#existing.length === 0) return [];
@@ -173,17 +220,23 @@ export class SessionCopies {
   }
 
   /** Find the copies of the state as the manager has it, which is the new one during a push. */
-  async #findCopies(): Promise<void> {
+  async #findCopies(lineage = this.#manager.lineage): Promise<void> {
     const { store, stateFile, machineCopies } = this.#parts;
-    const files = stateFile === undefined ? machineCopies?.(this.#manager.lineage) : copyFiles(stateFile);
-    this.#places = new CopyPlaces(files, sideObjectsForCopies(store));
+    this.#files = stateFile === undefined ? machineCopies?.(lineage) : copyFiles(stateFile);
+    this.#places = new CopyPlaces(this.#files, sideObjectsForCopies(store));
     this.#existing = copiesIn((await this.#places.list(this.#sideObjects)).value);
   }
 
+  readonly #findCopiesOfLostState = once(async (): Promise<void> => {
+    const { project, machineCopies } = this.#parts;
+    if (machineCopies !== undefined && this.#manager.lineage === "")
+      await this.#findCopies(await lineageOfCopies(machineCopies, project.env));
+  });
+
   get #backupFile(): string | undefined {
-    const { project, options, store } = this.#parts;
+    const { project, options } = this.#parts;
     const given = options.local?.backupPath;
-    return given && given !== "-" && !store.writesUnchanged ? path.resolve(project.directory, given) : undefined;
+    return given && given !== "-" ? path.resolve(project.directory, given) : undefined;
   }
 
   /** Not if the backup or recovery is declined, nor for a state in memory, one that is written to another file, or a server's own job. */
@@ -196,29 +249,74 @@ export class SessionCopies {
     return store.versions !== undefined || store.sideObjects?.endWithState !== true;
   }
 
+  /** The ID of a bucket's version that makes a copy needless. */
+  async #findVersion(keepCopy: KeepCopy): Promise<string | undefined> {
+    const { store } = this.#parts;
+    const version = store.versions === undefined ? await findKeptVersion(store, this.#manager) : undefined;
+    this.#unconfirmed = version && { version, keepCopy };
+    return version?.id;
+  }
+
+  async #keepCopy(previous: StateFile, next: State, operation: string): Promise<readonly Diagnostic[]> {
+    const kept = await this.#store(previous, next, operation);
+    if (kept.kind === "done") {
+      this.#undoCommand = this.restoreCommand(kept.value);
+      return this.#own === undefined ? [] : this.#prune(surplusCopies([this.#own.copy, ...this.#existing]));
+    }
+    // A refresh is an apply, which is quiet where a rule allows no copy.
+    if (this.#backupFile === undefined || this.#parts.store.writesUnchanged)
+      return kept.kind === "denied" && operation === "refresh" ? [] : [notKept(kept.message)];
+    this.#undoCommand = this.#command("push -force", shellWord(this.#backupFile));
+    return [];
+  }
+
+  async #keepDamaged(bytes: Uint8Array, next: State, operation: string): Promise<readonly Diagnostic[]> {
+    const { store, settings } = this.#parts;
+    const file = this.#backupFile;
+    if (bytes.length === 0) return [];
+    if (file !== undefined) {
+      const problems = await writeBackup(file, bytes);
+      return hasErrors(problems) ? problems : [damageKept(`in ${file}`)];
+    }
+    const keepCopy = async (): Promise<readonly Diagnostic[]> => {
+      if (settings.stateCopies === "off") return [damageNotKept("LANDFORM_STATE_COPIES is off")];
+      const facts = { operation, before: damagedDigest, after: contentDigest(next) };
+      const written = await this.#write(bytes, facts);
+      if (written.kind !== "done") return [damageNotKept(written.message)];
+      return [damageKept(`in ${this.#files?.pathOf(nameOf(written.value.copy, 0))}`, true)];
+    };
+    const version = store.versions?.lastRead() ?? (await this.#findVersion(keepCopy));
+    return version === undefined ? keepCopy() : [damageKept(`as the version ${version}`)];
+  }
+
   /** Returns the ID of the copy. */
-  async #store(previous: State, next: State, operation: string): Promise<StoreResult<string>> {
+  async #store(previous: StateFile, next: State, operation: string): Promise<StoreResult<string>> {
     const { store } = this.#parts;
     // Reading again finds the version that a recovery in this session has written.
     if (store.versions !== undefined && this.#manager.written !== undefined) await store.read();
     const version = store.versions?.lastRead();
     if (version !== undefined) return { kind: "done", value: version };
     if (store.versions !== undefined) return { kind: "failed", message: "the server names no version" };
-    await this.#findCopies();
-    const written = await this.#write(operation, contentDigest(previous), contentDigest(next));
+    const { value: snapshot } = await this.#manager.encodeStored(previous);
+    const facts = { operation, before: contentDigest(previous.state), after: contentDigest(next) };
+    const written = await this.#write(snapshot, facts);
     if (written.kind !== "done") return written;
     this.#own = written.value;
     return { kind: "done", value: written.value.copy.id };
   }
 
-  /** Write the stored state as the next copy. `before` and `after` are those of its head. */
-  async #write(operation: string, before: string, after: string): Promise<StoreResult<WrittenCopy>> {
+  /** Write `snapshot` as the next copy. It is undefined if encrypting it has failed. */
+  async #write(
+    snapshot: Uint8Array | undefined,
+    { operation, before, after }: Pick<CopyHead, "operation" | "before" | "after">,
+  ): Promise<StoreResult<WrittenCopy>> {
     const { project, encryption } = this.#parts;
-    const { value: snapshot } = await this.#manager.encodeStored();
+    await this.#findCopies();
     const protection = await currentProtection(this.#places, encryption.state);
     if (snapshot === undefined || protection === undefined)
       return { kind: "failed", message: "it cannot be encrypted" };
-    const obstacle = this.#obstacle(protection.isEncrypted);
+    // Damaged bytes are kept as they are, and may be plain text.
+    const obstacle = this.#obstacle(protection.isEncrypted && before !== damagedDigest);
     if (obstacle !== undefined) return { kind: "denied", message: obstacle };
     const newest = this.#existing.find(isComplete);
     const read = newest?.label?.keys === protection.keys ? await readHead(this.#places, newest) : undefined;
@@ -285,22 +383,17 @@ export class SessionCopies {
   }
 }
 
+async function writeBackup(file: string, snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
+  try {
+    await replaceFile(file, snapshot, { mode: 0o600 });
+    return [];
+  } catch (error) {
+    const detail = `${fileProblem(error, file)}. The state is unchanged. Choose another path for -backup.`;
+    return [{ severity: "error", summary: "Failed to write the backup", detail }];
+  }
+}
+
 /** The options for the store if no copies are wanted: a local state gets only a backup that `-backup` names. */
 export function withoutImpliedBackup(options: CopyOptions): CopyOptions {
   return options.surgery === undefined ? options : { ...options, local: { backupPath: "-", ...options.local } };
 }
-
-export function noSuchCopy(id: string): string {
-  return `This workspace has no copy ${quoted(id)}. The copy of a remote state is only on the machine that made the edit. Copies expire, and do not outlast a migration or a change of encryption. Run "state recover" without options to list them.`;
-}
-
-function notKept(reason: string): Diagnostic {
-  const detail = `The previous state cannot be kept (${reason}), so landform cannot undo this change. Use -backup=FILE to keep the state from before an edit in a file.`;
-  return { severity: "warning", summary: "No copy of the state is kept", detail };
-}
-
-const versionsRemain: Diagnostic = {
-  severity: "warning",
-  summary: "The backend keeps earlier states",
-  detail: "LANDFORM_STATE_COPIES=off has no effect on the server's state versions. Delete those on the server.",
-};

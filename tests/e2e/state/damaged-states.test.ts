@@ -1,0 +1,115 @@
+// @module-tag long
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { dialects } from "@landform/dialect";
+import { openProject } from "@landform/project";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { openStore } from "../../../packages/run/project/src/state/open-store.js";
+import { buckets } from "../../oracles/history/buckets.mjs";
+import { servers } from "../../support/backends.mjs";
+import { sandbox } from "../../support/sandbox.js";
+import { haveAzurite } from "../../support/servers/azurite.mjs";
+import { haveFakeGcs } from "../../support/servers/gcs.mjs";
+import { haveMoto } from "../../support/servers/moto.mjs";
+
+const data = (name, input) => `resource "terraform_data" "${name}" { input = ${input} }\n`;
+
+/** Two applies. The second changes `db`, and adds `later`. */
+async function applied(start) {
+  const server = await start();
+  onTestFinished(server.close);
+  const box = sandbox({ "backend.tf": server.block("app") });
+  const home = sandbox().directory;
+  const env = { ...server.env, CI: "", XDG_STATE_HOME: home };
+  async function run(line, code = 0, more = {}) {
+    const { stdout, stderr, ...result } = await box.run([...line.split(" "), "-no-color"], {
+      env: { ...env, ...more },
+    });
+    expect(result.code, `${line}\n${stdout}${stderr}`).toBe(code);
+    return { stdout, all: stdout + stderr };
+  }
+  await run("init");
+  const pulls = [];
+  for (const text of [data("db", '"small"'), data("db", '"large"') + data("later", 1)]) {
+    box.write({ "main.tf": text });
+    await run("apply -auto-approve");
+    pulls.push((await run("state pull")).stdout);
+  }
+  async function store(text) {
+    const { value: project } = await openProject({ dialect: dialects.terraform, directory: box.directory, env });
+    expect(await (await openStore(project, {})).value.store.write(Buffer.from(text))).toEqual([]);
+  }
+  const serialOf = (text) => JSON.parse(text).serial;
+  const serial = async () => serialOf((await run("state pull")).stdout);
+  const hasCopies = () => existsSync(path.join(home, "landform"));
+  return { server, box, run, store, pulls, serials: pulls.map(serialOf), serial, hasCopies };
+}
+
+const undoIn = ({ all }) => /state recover -restore=\S+/.exec(all)[0].replaceAll("'", "");
+
+describe.each([
+  { name: "s3", needs: "moto_server", isInstalled: haveMoto },
+  { name: "gcs", needs: "fake-gcs-server", isInstalled: haveFakeGcs },
+  { name: "azurerm", needs: "azurite-blob", isInstalled: haveAzurite },
+  { name: "oci" },
+  { name: "oss" },
+  { name: "cos" },
+])("$name with versions", ({ name, needs, isInstalled = true }) => {
+  it.skipIf(!isInstalled)(`goes back from damage, and from edits${needs ? ` (needs ${needs})` : ""}`, async () => {
+    const { box, run, store, pulls, serials, serial, hasCopies } = await applied(buckets[name]);
+    await store(pulls[1].slice(0, 300));
+    expect((await run("plan", 1)).all).toContain("state recover -restore=VERSION");
+    expect((await run(`state diff ${serials[0]}`)).all).toMatch(/small -> large/);
+    expect((await run(`state recover -restore=${serials[0]}`, 1)).all).toContain("terraform_data.later");
+    expect((await run(`state recover -auto-approve -restore=${serials[1]}`)).all).toContain("kept as the version");
+
+    // The kept versions have higher serials than a state that is put back by hand.
+    await store(pulls[0]);
+    await run(`state recover -restore=${serials[1]}`);
+    expect(await serial()).toBe(serials[1] + 2);
+
+    box.write({ "wrong.json": pulls[0].replace('"db"', '"theirs"') });
+    const undo = undoIn(await run("state push -force wrong.json", 0, { CI: "true" }));
+    expect((await run("state recover")).all).toContain("before state push");
+    await run(undo);
+    await run("plan -detailed-exitcode");
+    expect(hasCopies()).toBe(false);
+  });
+});
+
+it("restores a state that is at odds with its digest, or deleted beside it", async () => {
+  const { server, run, pulls, serials } = await applied(buckets.oss);
+  const [digest] = [...server.rows.keys()].filter((key) => key.endsWith("-md5"));
+  const stale = server.rows.get(digest);
+  await run("state rm terraform_data.later");
+  server.rows.set(digest, stale);
+  expect((await run("state history")).all).toContain("does not match its recorded checksum");
+  await run(`state recover -restore=${serials[1]}`, 1);
+  await run(`state recover -auto-approve -restore=${serials[1]}`);
+  server.objects.clear();
+  await run(`state recover -auto-approve -restore=${serials[1]}`);
+  expect(JSON.parse((await run("state pull")).stdout).resources).toEqual(JSON.parse(pulls[1]).resources);
+});
+
+it("hides what the newest readable version marks", async () => {
+  const box = sandbox();
+  const key = data("key", 'sensitive("planted-secret")');
+  for (const [index, text] of [data("db", '"planted-secret"'), data("db", 2), key, key + data("db", 3)].entries()) {
+    box.write({ "main.tf": text });
+    await box.run(["apply", "-auto-approve"]);
+    box.write({ [`${index}.json`]: box.read("terraform.tfstate") });
+  }
+  box.write({ "main.tf": "", "terraform.tfstate": "junk" });
+  const { stdout } = await box.run(["state", "diff", "0.json", "1.json"]);
+  expect([stdout.includes("terraform_data.db"), stdout.includes("planted")]).toEqual([true, false]);
+});
+
+it("keeps a copy and the damaged bytes in a bucket without versions", async () => {
+  const { run, store, hasCopies } = await applied(servers.oci);
+  const undo = undoIn(await run("state rm terraform_data.later"));
+  expect(hasCopies()).toBe(true);
+  await store("junk");
+  expect((await run("state recover")).all).toContain(undo);
+  expect((await run(`${undo} -auto-approve`)).all).toContain("The damaged state is kept in");
+  await run("plan -detailed-exitcode");
+});
