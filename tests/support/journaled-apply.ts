@@ -166,7 +166,12 @@ export async function startApply(options = {}) {
       const saving = snapshots.writeFinal(state, undefined);
       await play(meanwhile);
       await finish(saving);
-      return finish(journal.close().then(left));
+      return finish(
+        journal
+          .close()
+          .then(() => journal.cleanup)
+          .then(left),
+      );
     },
   };
 }

@@ -6,6 +6,8 @@ import { deleteBatches, encodeBatch, type StartRecord } from "./journal-batches.
 export interface BatchSource {
   readonly start: StartRecord;
   readonly cipher: JournalCipher | undefined;
+  /** The answer to `tryDeletion`, if that was called ahead of the first batch. */
+  readonly triedDeletion?: StoreResult<void> | undefined;
   readonly progress: () => { readonly position: number; readonly running: readonly OpenOperation[] };
   /** Called once, for the first write that fails. Nothing is written after it. */
   readonly onFailure: (failure: Failure) => void;
@@ -15,6 +17,14 @@ type Failure = Exclude<StoreResult<void>, { kind: "done" }>;
 
 /** How long a result waits for an intent to share a batch with. */
 const resultDelayMs = 250;
+
+/** Has the form of a batch's name, so that the same permissions apply to it. */
+const unusedName = "journal-0000000000000000-0-0-1";
+
+/** Batches that cannot be deleted would pile up, and every later run would take them for an interrupted one. */
+export function tryDeletion(objects: SideObjects): Promise<StoreResult<void>> {
+  return objects.delete(unusedName);
+}
 
 /** Writes a journal to side objects, one batch at a time. Records that arrive during a write share the next. */
 export class BatchWriter {
@@ -99,16 +109,14 @@ export class BatchWriter {
   }
 
   async #put(parts: ReadonlyMap<string, Uint8Array>): Promise<boolean> {
-    const failure = (this.#hasStored ? undefined : await this.#checkDelete(parts)) ?? (await this.#store(parts));
+    const failure = (this.#hasStored ? undefined : await this.#checkDelete()) ?? (await this.#store(parts));
     if (failure !== undefined) this.#source.onFailure(failure);
     this.#hasStored ||= failure === undefined;
     return failure === undefined;
   }
 
-  /** Batches that cannot be deleted would pile up, and every later run would take them for an interrupted one. */
-  async #checkDelete(parts: ReadonlyMap<string, Uint8Array>): Promise<Failure | undefined> {
-    const [unusedName = ""] = parts.keys();
-    const result = await this.#timed(this.#objects.delete(unusedName));
+  async #checkDelete(): Promise<Failure | undefined> {
+    const result = this.#source.triedDeletion ?? (await this.#timed(tryDeletion(this.#objects)));
     return result.kind === "done" ? undefined : result;
   }
 

@@ -1,6 +1,6 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { ApplyResult } from "@landform/engine";
-import type { StateSession } from "./state-session.js";
+import type { ExpectedWork, StateSession } from "./state-session.js";
 
 export interface AppliedPlan extends ApplyResult {
   /** The state as JSON, set only if it could not be saved anywhere. */
@@ -10,11 +10,15 @@ export interface AppliedPlan extends ApplyResult {
 const busySessions = new WeakSet<StateSession>();
 
 /** Run `change` only if its result can be saved, and no other change is using the session. */
-export async function changeState(session: StateSession, change: () => Promise<AppliedPlan>): Promise<AppliedPlan> {
+export async function changeState(
+  session: StateSession,
+  change: () => Promise<AppliedPlan>,
+  expected?: ExpectedWork,
+): Promise<AppliedPlan> {
   if (busySessions.has(session)) return unchanged(session, [busy]);
   busySessions.add(session);
   try {
-    const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
+    const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave(expected))];
     return hasErrors(problems) ? unchanged(session, problems) : await change();
   } finally {
     busySessions.delete(session);

@@ -25,6 +25,11 @@ export interface HoldOptions extends LockOptions {
   readonly notify: Notify;
   readonly writer?: Writer | undefined;
   readonly job?: LockJob | undefined;
+  /**
+   * Called beside the second heartbeat, so that requests can share its round trip. If the lock then has no heartbeat,
+   * it was released and taken anew after this call.
+   */
+  readonly onSecondBeat?: () => void;
 }
 
 /** A state lock, from taking it to releasing it. Keeps its heartbeat, and notices when it is lost. */
@@ -45,6 +50,8 @@ export class HeldLock {
   #hasWarned = false;
   /** When the last confirmation was requested, by the wall clock, which also runs while the machine sleeps. */
   #confirmedAt: number | undefined;
+  /** `confirmAhead` has succeeded, and no write has used its answer. */
+  #isConfirmedAhead = false;
   #isLost = false;
   #isReleased = false;
   #mayHaveBegun = false;
@@ -126,6 +133,18 @@ export class HeldLock {
     return this.#isLost ? "lost" : status;
   }
 
+  /** Confirm the lock for the next write, beside a request that this write waits for anyway. */
+  async confirmAhead(): Promise<void> {
+    if (this.hasHeartbeat) this.#isConfirmedAhead = (await this.confirm()) === "held";
+  }
+
+  /** Like `confirm`, but a recent answer to `confirmAhead` serves one write. */
+  async confirmForWrite(): Promise<LockStatus> {
+    const isConfirmed = this.#isConfirmedAhead && this.isJustConfirmed;
+    this.#isConfirmedAhead = false;
+    return isConfirmed ? "held" : this.confirm();
+  }
+
   /** Make a request that needs the lock, and so must not fall into the moment in which `giveUpLease` takes it anew. */
   async whileHeld<T>(request: () => Promise<T>): Promise<T> {
     while (this.#retaking !== undefined) await this.#retaking;
@@ -144,14 +163,15 @@ export class HeldLock {
     this.#hasWarned = true;
   }
 
-  async release(): Promise<readonly Diagnostic[]> {
+  /** `deletions` are under way. The heartbeat is deleted beside them, and the lock after them. */
+  async release(deletions?: Promise<unknown>): Promise<readonly Diagnostic[]> {
     if (this.#isReleased) return [];
     this.#isReleased = true;
     clearTimeout(this.#timer);
     await this.#retaking;
     await Promise.all([...this.#pending, ...this.#beats]);
+    await Promise.all([deletions, this.#isLost ? undefined : this.#sideObjects?.delete(heartbeatName)]);
     if (this.#isUnlocked) return [];
-    if (!this.#isLost) await this.#sideObjects?.delete(heartbeatName);
     // Also after a loss, when the store leaves the other run's lock alone and closes its connection.
     const problems = await releaseStateLock(this.#locking, this.id, this.#options);
     return this.#isLost ? [] : problems;
@@ -179,6 +199,7 @@ export class HeldLock {
   /** It takes two beats to show that heartbeats work, because credentials may allow creating an object but not replacing it. */
   async #startHeartbeat(sideObjects: SideObjects): Promise<boolean> {
     const first = await this.#beat(sideObjects);
+    if (first.kind === "done") this.#options.onSecondBeat?.();
     const second = first.kind === "done" ? await this.#beat(sideObjects) : first;
     if (second.kind === "done") {
       this.#sideObjects = sideObjects;

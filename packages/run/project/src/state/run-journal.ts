@@ -20,7 +20,7 @@ import {
   snapshotDigest,
 } from "@landform/state";
 import { Announcements } from "./announcements.js";
-import { BatchWriter } from "./batch-writer.js";
+import { type BatchSource, BatchWriter } from "./batch-writer.js";
 import { EarlyIntents } from "./early-intents.js";
 import { type JournalTarget, retireJournals } from "./find-journal.js";
 import { type HeldLock, lockLost } from "./held-lock.js";
@@ -30,7 +30,7 @@ import { createLockCheck, type LockCheck, onlyOnce } from "./lock-check.js";
 import type { Notify, RecoverySettings } from "./recovery-settings.js";
 import type { PreparedSnapshot, SnapshotJournal, SnapshotWriter } from "./snapshot-writer.js";
 
-export interface RunJournalOptions {
+export interface RunJournalOptions extends Pick<BatchSource, "triedDeletion"> {
   readonly manager: StateManager;
   readonly snapshots: SnapshotWriter;
   readonly priorState: State;
@@ -117,6 +117,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     this.#batches = new BatchWriter(sideObjects, {
       start: { ...start, digest: digest ?? snapshotDigest(manager.file()) },
       cipher,
+      triedDeletion: options.triedDeletion,
       progress: () => ({ position: this.#position, running: this.#openOperations() }),
       onFailure: ({ kind, message }) => this.#useSnapshots(kind === "denied" ? undefined : message),
     });
@@ -135,6 +136,11 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   /** The journal file exists, but a failed write ended it early. */
   get isPartial(): boolean {
     return this.#file?.isPartial === true;
+  }
+
+  /** Settles when the batches that a snapshot has made obsolete are deleted. */
+  get cleanup(): Promise<unknown> {
+    return this.#cleanup;
   }
 
   expect(list: () => readonly ProviderOperation[], parallelism: number): void {
@@ -195,7 +201,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     if (isFinal) this.#end();
     const position = this.#position;
     const isComplete = isFinal && this.#running.size === 0;
-    const ready = this.#carrier === "batches" && this.#hasBegun ? this.#endBatch() : undefined;
+    const ready = this.#carrier === "batches" && this.#hasBegun ? this.#endBatch(isFinal) : undefined;
     const batches = this.#batches?.count ?? 0;
     const announcement = this.reliesOnSnapshots && !isFinal ? this.#announce() : undefined;
     const carried = this.#carried(isFinal, batches, announcement?.operations ?? []);
@@ -217,13 +223,12 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     };
   }
 
-  /** Stop writing, and leave what is not in the state for the next run to recover. */
+  /** Stop writing, and leave what is not in the state for the next run to recover. `cleanup` may still be under way. */
   async close(): Promise<void> {
     this.#end();
     this.#file?.close();
     if (this.#carrier === "batches" && this.#hasBegun) await this.#batches?.endBatch();
     this.#carrier = "none";
-    await this.#cleanup;
   }
 
   /** The journal file notes each snapshot before and after its write, so that it can tell the run's own from others. */
@@ -322,9 +327,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     return this.#options.snapshots.journalIntervalMs > frequentIntervalMs;
   }
 
-  #endBatch(): Promise<boolean> | undefined {
-    this.#batches?.add({ kind: "saving", serial: this.#options.manager.serial + 1 });
-    return this.#batches?.endBatch();
+  #endBatch(isFinal: boolean): Promise<unknown> {
+    const { manager, lock } = this.#options;
+    this.#batches?.add({ kind: "saving", serial: manager.serial + 1 });
+    return Promise.all([this.#batches?.endBatch(), isFinal && lock?.confirmAhead()]);
   }
 
   #carried(isFinal: boolean, batches: number, next: readonly OpenOperation[]): CarriedJournal | undefined {

@@ -9,11 +9,13 @@ import {
   StateManager,
   type StateStore,
   type StateUse,
+  type StoreResult,
 } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
 import { withoutCreatingWorkspace } from "../backend/missing-workspace.js";
 import { readMarksInto } from "../marks/keep-marks.js";
 import type { Project } from "../project.js";
+import { tryDeletion } from "./batch-writer.js";
 import { keepErroredState, type SavedState } from "./errored-state.js";
 import { journalFiles } from "./find-journal.js";
 import { HeldLock, lockLost } from "./held-lock.js";
@@ -46,6 +48,11 @@ interface SessionParts extends OpenedStore {
   readonly writer: Writer | undefined;
 }
 
+export interface ExpectedWork {
+  /** A provider will be asked to create, update or delete an object, which needs a journal. */
+  readonly changesObjects: boolean;
+}
+
 /**
  * The state of one run, locked from `open` to `close`. If the backend rejects the state of an apply, it is written to
  * `errored.tfstate`.
@@ -64,6 +71,9 @@ export class StateSession {
   readonly #notices: Diagnostic[];
   readonly #notify: Notify;
   #lock: HeldLock | undefined;
+  /** The read that started beside the first heartbeats, if the lock has been held ever since. */
+  #earlyRead: ReturnType<SessionRecovery["refreshAndList"]> | undefined;
+  #triedDeletion: StoreResult<void> | undefined;
   #cipher: JournalCipher | undefined;
   #journal: RunJournal | undefined;
   /** The side objects can be listed, so a later run would find a journal in them. */
@@ -85,7 +95,7 @@ export class StateSession {
     this.#notify = notifier(options, notices);
     const write: StateStore["write"] = async (snapshot, details) => {
       if (this.#lock === undefined) return store.write(snapshot, details);
-      return (await this.#lock.confirm()) === "lost"
+      return (await this.#lock.confirmForWrite()) === "lost"
         ? [lockLost]
         : this.#lock.whileHeld(() => store.write(snapshot, details));
     };
@@ -216,7 +226,7 @@ export class StateSession {
    * Check the store and obtain the encryption keys before any change is made, so that neither can prevent saving it.
    * From here on, no other run takes the lock over.
    */
-  async prepareToSave(): Promise<readonly Diagnostic[]> {
+  async prepareToSave(expected?: ExpectedWork): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
     if (this.#unusable.length > 0) return this.#unusable.map((warning) => ({ ...warning, severity: "error" }));
     if (this.#recovery.isPending) return [unreadJournal("error")];
@@ -229,7 +239,9 @@ export class StateSession {
     if (cipher !== undefined && "kind" in cipher)
       return cipher.diagnostics ?? [{ severity: "error", summary: "Failed to save state", detail: cipher.message }];
     this.#cipher = cipher;
-    return (await this.#lock?.beginChanges()) ?? [];
+    const [begun, tried] = await Promise.all([this.#lock?.beginChanges(), this.#tryDeletion(expected)]);
+    this.#triedDeletion = tried;
+    return begun ?? [];
   }
 
   /** Begin an apply of a plan with `priorState`, and return the journal for its changes. Call `prepareToSave` first. */
@@ -244,6 +256,7 @@ export class StateSession {
       isRemote: !this.#store.writesUnchanged,
       isRateLimited: this.#store.isRateLimited === true,
       sideObjects: this.#hasSideObjects ? this.#store.sideObjects : undefined,
+      triedDeletion: this.#triedDeletion,
       lock: this.#lock,
       cipher: this.#cipher,
       dialect: this.#parts.project.dialect,
@@ -300,7 +313,8 @@ export class StateSession {
     const hasSaved = this.#journal !== undefined || this.#saving !== undefined;
     const unrecorded = hasSaved ? [] : await this.marks.finish(this.manager.stored);
     const remaining = await this.copies.finish();
-    const problems = (await this.#lock?.release()) ?? [];
+    const problems = (await this.#lock?.release(this.#journal?.cleanup)) ?? [];
+    await this.#journal?.cleanup;
     return [...this.#notices.splice(0), ...unrecorded, ...remaining, ...problems];
   }
 
@@ -319,16 +333,31 @@ export class StateSession {
       ...(signal && { signal }),
       ...(onSlowLock && { onSlow: onSlowLock }),
       onWait: onLockWait,
+      onSecondBeat: () => {
+        this.#earlyRead = this.#recovery.refreshAndList();
+        // The failure surfaces where the read is awaited.
+        this.#earlyRead.catch(() => {});
+      },
     });
     this.#lock = value;
+    await this.#earlyRead;
+    if (value?.hasHeartbeat !== true) this.#earlyRead = undefined;
     return diagnostics;
+  }
+
+  /** If the journal will need it, this shares a round trip with the heartbeat that announces changes. */
+  #tryDeletion(expected: ExpectedWork | undefined): Promise<StoreResult<void>> | undefined {
+    const { sideObjects } = this.#store;
+    const usesBatches = this.#hasSideObjects && this.#parts.settings.remoteJournal === "auto";
+    const isDue = usesBatches && expected?.changesObjects === true && this.#lock?.hasHeartbeat === true;
+    return isDue && sideObjects !== undefined ? tryDeletion(sideObjects) : undefined;
   }
 
   /** Read the snapshot, and recover interrupted runs if this session may write or only plans. */
   async #read(): Promise<readonly Diagnostic[]> {
     const { manager } = this;
     const { project, options } = this.#parts;
-    const { problems, listed } = await this.#recovery.refreshAndList();
+    const { problems, listed } = await (this.#earlyRead ?? this.#recovery.refreshAndList());
     if (hasErrors(problems)) return problems;
     // An encrypted state does not show its release, so it has no say.
     if (project.dialect.unconfirmed && manager.stored && this.#parts.encryption.state === undefined) {
