@@ -35,12 +35,12 @@ export function ruleMatches({ pattern }: LifecycleRule, address: AbsResourceInst
   return address.resource.mode === "managed" && matchesPattern(pattern, address);
 }
 
-/** The longest `takes` among the rules that match, in milliseconds. Zero if there is none. */
-export function statedDuration(rules: readonly LifecycleRule[], address: AbsResourceInstance): number {
-  return rules.reduce(
-    (longest, rule) => (rule.takesMs && ruleMatches(rule, address) ? Math.max(longest, rule.takesMs) : longest),
-    0,
-  );
+/** The longest `takes` among the rules that match, in milliseconds. Undefined if there is none. */
+export function statedDuration(rules: readonly LifecycleRule[], address: AbsResourceInstance): number | undefined {
+  let longest: number | undefined;
+  for (const rule of rules)
+    if (rule.takesMs !== undefined && ruleMatches(rule, address)) longest = Math.max(longest ?? 0, rule.takesMs);
+  return longest;
 }
 
 /** The settings that are turned on, as in `ignore_changes = [tags], prevent_destroy`. Empty if there are none. */

@@ -33,6 +33,7 @@ import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
+import { expectedDurations } from "../walk/apply/durations.js";
 import type { PlannedInstances } from "../walk/apply/expand-planned.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { rankVertices } from "../walk/apply/ranks.js";
@@ -127,7 +128,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const tally = new ChangeTally(graph.vertices, working);
   request.onWalk?.(() => tally.standing());
   const run: ApplyRun = {
-    ...createRun({ ...runInput, rankOf: rankVertices(graph, plan.lifecycleRules) }),
+    ...createRun({ ...runInput, rankOf: rankVertices(graph, expectedDurations(plan, context)) }),
     ...planned,
     timeline: request.timeline,
     plannedOutputs: knownOutputs(plan),

@@ -3,6 +3,8 @@ import type { Provider } from "@landform/addrs";
 /** What landform knows about a public provider beyond its schemas. */
 export interface ProviderFacts {
   readonly wideReads?: WideReadFacts;
+  /** The built-in `takes` of slow types, in minutes. These are estimates, which only order an apply. */
+  readonly takesMinutes?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -76,6 +78,50 @@ const aws: ProviderFacts = {
     // Its types start with about thirty different words.
     defaultService: "ec2",
     actingTypes: ["aws_lambda_invocation"],
+  },
+  takesMinutes: {
+    aws_acm_certificate_validation: 2,
+    aws_alb: 3,
+    aws_cloudfront_distribution: 6,
+    aws_db_instance: 10,
+    aws_db_proxy: 5,
+    aws_directory_service_directory: 30,
+    aws_dms_replication_instance: 10,
+    aws_docdb_cluster: 2,
+    aws_docdb_cluster_instance: 10,
+    aws_ec2_client_vpn_network_association: 8,
+    aws_ec2_transit_gateway: 2,
+    aws_eks_cluster: 10,
+    aws_eks_fargate_profile: 3,
+    aws_eks_node_group: 3,
+    aws_elastic_beanstalk_environment: 5,
+    aws_elasticache_cluster: 6,
+    aws_elasticache_replication_group: 10,
+    aws_elasticache_serverless_cache: 5,
+    aws_elasticsearch_domain: 20,
+    aws_emr_cluster: 10,
+    aws_fsx_lustre_file_system: 10,
+    aws_fsx_ontap_file_system: 25,
+    aws_fsx_openzfs_file_system: 10,
+    aws_fsx_windows_file_system: 25,
+    aws_globalaccelerator_accelerator: 2,
+    aws_lb: 3,
+    aws_memorydb_cluster: 20,
+    aws_mq_broker: 15,
+    aws_msk_cluster: 30,
+    aws_mwaa_environment: 30,
+    aws_nat_gateway: 2,
+    aws_neptune_cluster: 2,
+    aws_neptune_cluster_instance: 10,
+    aws_networkfirewall_firewall: 6,
+    aws_opensearch_domain: 20,
+    aws_rds_cluster: 2,
+    aws_rds_cluster_instance: 10,
+    aws_redshift_cluster: 6,
+    aws_redshiftserverless_workgroup: 3,
+    aws_sagemaker_domain: 5,
+    aws_sagemaker_endpoint: 6,
+    aws_vpn_connection: 5,
   },
 };
 

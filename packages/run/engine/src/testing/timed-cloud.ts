@@ -30,7 +30,13 @@ export class TimedCloud {
   timings: ApplyTimings | undefined;
   /** Called when a call starts. */
   onCall: ((name: string) => void) | undefined;
+  readonly #types: readonly string[];
   #running: { readonly end: number; readonly finish: () => void }[] = [];
+
+  /** `slowType` replaces `test_slow`. */
+  constructor(slowType = "test_slow") {
+    this.#types = ["test_quick", slowType];
+  }
 
   /** Plan and apply. Returns the diagnostics of both. */
   async apply(files: Files, settings: Partial<OperationContext> = {}, request: Partial<PlanRequest> = {}) {
@@ -45,7 +51,7 @@ export class TimedCloud {
       apply(context, { plan: planned.value, variables: new Map(), timeline }),
     );
     this.state = state;
-    this.timings = applyTimings(timeline, planned.value.lifecycleRules ?? [], context.parallelism);
+    this.timings = applyTimings(timeline, planned.value, context);
     return formatDiagnostics([...planned.diagnostics, ...diagnostics]);
   }
 
@@ -83,7 +89,7 @@ export class TimedCloud {
   }
 
   #provider() {
-    const resources = ["test_quick", "test_slow"].map((type) =>
+    const resources = this.#types.map((type) =>
       defineResource({
         type,
         schema: {

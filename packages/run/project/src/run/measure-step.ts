@@ -1,6 +1,7 @@
 import type { ApplyTimings, TimedRead, Timeline } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import { defaultParallelism } from "../flags/limit-flags.js";
+import { landformSwitch } from "../landform-switch.js";
 import { hideKeys } from "../plan/hidden-keys.js";
 import { usesRounds } from "../plan/uses-rounds.js";
 import type { Project } from "../project.js";
@@ -46,7 +47,11 @@ export async function measureApply<T>(
   const engine = await import("@landform/engine/timings");
   const timeline = new engine.Timeline();
   const result = await work(timeline);
-  const timings = engine.applyTimings(timeline, plan.lifecycleRules ?? [], options.parallelism || defaultParallelism);
+  const exact = await landformSwitch(project, "exact");
+  const timings = engine.applyTimings(timeline, plan, {
+    exact,
+    parallelism: options.parallelism || defaultParallelism,
+  });
   if (timings !== undefined)
     showTimings(project.showSensitive === true ? timings : withoutSecretKeys(timings, project));
   return result;

@@ -1,6 +1,8 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import type { LifecycleRule } from "@landform/plan";
+import type { Plan } from "@landform/plan";
 import { formatVertex } from "../../graph/vertex.js";
+import type { OperationContext } from "../../operation.js";
+import { expectedDurations } from "../apply/durations.js";
 import { sum } from "./statistics.js";
 import { type SuggestedRule, suggestRules } from "./suggest-rules.js";
 import type { Timeline, Turn } from "./timeline.js";
@@ -38,8 +40,8 @@ const noticeableMs = 50;
 /** Undefined if the apply has not begun its work. */
 export function applyTimings(
   timeline: Timeline,
-  stated: readonly LifecycleRule[],
-  parallelism: number,
+  plan: Plan,
+  settings: Pick<OperationContext, "exact" | "parallelism">,
 ): ApplyTimings | undefined {
   const { turns, startedAt } = timeline;
   if (startedAt === undefined) return undefined;
@@ -68,7 +70,13 @@ export function applyTimings(
       ranMs: Math.round(ranMs),
       waitedMs: Math.round(waitedMs),
     })),
-    rules: suggestRules({ chain, all: turns.map(measure), elapsedMs, stated, parallelism }),
+    rules: suggestRules({
+      chain,
+      all: turns.map(measure),
+      elapsedMs,
+      durationOf: expectedDurations(plan, settings),
+      parallelism: settings.parallelism,
+    }),
   };
 }
 

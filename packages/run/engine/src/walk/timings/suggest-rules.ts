@@ -1,5 +1,6 @@
-import { type AbsResourceInstance, configResourceOf, formatConfigResource } from "@landform/addrs";
-import { type LifecycleRule, statedDuration } from "@landform/plan";
+import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import type { ResourceInstanceChange } from "@landform/plan";
+import type { DurationOf } from "../apply/durations.js";
 import { callsProvider } from "../apply/planned-operations.js";
 import type { MeasuredTurn } from "./apply-timings.js";
 import { median, sum } from "./statistics.js";
@@ -14,7 +15,7 @@ interface MeasuredApply {
   readonly chain: readonly MeasuredTurn[];
   readonly all: readonly MeasuredTurn[];
   readonly elapsedMs: number;
-  readonly stated: readonly LifecycleRule[];
+  readonly durationOf: DurationOf;
   readonly parallelism: number;
 }
 
@@ -24,19 +25,25 @@ const worthwhileShare = 0.05;
 const slowFactor = 2;
 const mostRules = 3;
 
-/** Rules for the slowest changes of the chain that have none, and that waited or came after a change that waited. */
-export function suggestRules({ chain, all, elapsedMs, stated, parallelism }: MeasuredApply): readonly SuggestedRule[] {
+/** Rules for the slowest changes of the chain that have no `takes`, and that waited or came after a change that waited. */
+export function suggestRules({
+  chain,
+  all,
+  elapsedMs,
+  durationOf,
+  parallelism,
+}: MeasuredApply): readonly SuggestedRule[] {
   const worthwhileMs = worthwhileShare * elapsedMs;
   // No order helps an apply whose places were always full.
   if (elapsedMs - sum(all.map(({ ranMs }) => ranMs)) / parallelism < worthwhileMs) return [];
-  const changes = all.filter((each) => changedBy(each) !== undefined);
+  const changes = all.filter((each) => changeOf(each) !== undefined);
   const slowMs = Math.max(worthwhileMs, slowFactor * median(changes.map(({ ranMs }) => ranMs)));
   const slow: MeasuredTurn[] = [];
   let delayMs = 0;
   for (const step of chain) {
     delayMs += step.waitedMs;
-    const address = changedBy(step);
-    const isUnstated = address !== undefined && statedDuration(stated, address) === 0;
+    const change = changeOf(step);
+    const isUnstated = change !== undefined && durationOf(change) === 0;
     if (isUnstated && step.ranMs > slowMs && delayMs > worthwhileMs) slow.push(step);
   }
   const rules = new Map<string, SuggestedRule>();
@@ -47,13 +54,13 @@ export function suggestRules({ chain, all, elapsedMs, stated, parallelism }: Mea
   return [...rules.values()];
 }
 
-function changedBy({ turn: { vertex, purpose } }: MeasuredTurn): AbsResourceInstance | undefined {
-  return purpose === undefined && callsProvider(vertex) ? vertex.change.address : undefined;
+function changeOf({ turn: { vertex, purpose } }: MeasuredTurn): ResourceInstanceChange | undefined {
+  return purpose === undefined && callsProvider(vertex) ? vertex.change : undefined;
 }
 
 function blockOf(step: MeasuredTurn): string | undefined {
-  const address = changedBy(step);
-  return address && formatConfigResource(configResourceOf(address));
+  const change = changeOf(step);
+  return change && formatConfigResource(configResourceOf(change.address));
 }
 
 /** The whole block, unless its other instances were quick: they would then share the place at the front. */
