@@ -1,5 +1,6 @@
 # Plans each merge request, applies the default branch, has open merge requests planned again, and looks for drift in scheduled pipelines.
 # It needs the variables LANDFORM_FORGE_TOKEN and LANDFORM_REVIEW_KEY. See docs/guides/gitlab-and-gitea.md.
+# With exec, landform itself gets the signal when a job is cancelled, and saves its state and releases its locks.
 spec:
   inputs:
     image:
@@ -71,7 +72,7 @@ spec:
   script:
     # A merge train needs a job, but its plan would replace the one that was reviewed.
     - if [ "$CI_MERGE_REQUEST_EVENT_TYPE" = merge_train ]; then exit 0; fi
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci plan "-html=$CI_PROJECT_DIR/plan.html" $[[ inputs.arguments ]]
+    - exec landform "-chdir=$LANDFORM_DIRECTORY" ci plan "-html=$CI_PROJECT_DIR/plan.html" $[[ inputs.arguments ]]
   artifacts:
     paths: [plan.html]
     when: always
@@ -84,7 +85,7 @@ spec:
   variables:
     LANDFORM_APPROVE_INPUT: "$[[ inputs.approve ]]"
   script:
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci apply ${LANDFORM_ROOT:+"-root=$LANDFORM_ROOT"} ${LANDFORM_APPROVE:+"-approve=$LANDFORM_APPROVE"} ${LANDFORM_APPROVE_INPUT:+"-approve=$LANDFORM_APPROVE_INPUT"} $[[ inputs.arguments ]]
+    - exec landform "-chdir=$LANDFORM_DIRECTORY" ci apply ${LANDFORM_ROOT:+"-root=$LANDFORM_ROOT"} ${LANDFORM_APPROVE:+"-approve=$LANDFORM_APPROVE"} ${LANDFORM_APPROVE_INPUT:+"-approve=$LANDFORM_APPROVE_INPUT"} $[[ inputs.arguments ]]
 
 "$[[ inputs.name ]]-apply":
   extends: ".$[[ inputs.name ]]-applies"
@@ -114,7 +115,7 @@ spec:
   extends: ".$[[ inputs.name ]]"
   stage: $[[ inputs.apply-stage ]]
   script:
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci replan -pipelines $[[ inputs.arguments ]]
+    - exec landform "-chdir=$LANDFORM_DIRECTORY" ci replan -pipelines $[[ inputs.arguments ]]
 
 "$[[ inputs.name ]]-replan":
   extends: ".$[[ inputs.name ]]-replans"
@@ -140,4 +141,4 @@ spec:
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - landform "-chdir=$LANDFORM_DIRECTORY" ci drift $[[ inputs.drift-arguments ]] $[[ inputs.arguments ]]
+    - exec landform "-chdir=$LANDFORM_DIRECTORY" ci drift $[[ inputs.drift-arguments ]] $[[ inputs.arguments ]]

@@ -67,6 +67,25 @@ export function toolIn(
   };
 }
 
+type Tool = ReturnType<typeof toolIn>;
+
+/** Freeze an initialized state, on which both tools must then refuse to apply, and thaw it. */
+export async function expectFreezeToStop(ours: Tool, theirs: Tool): Promise<void> {
+  const reason = 'INC-4711: "Störung" <db> & more';
+  const before = await ours.ok("state", "pull");
+  await ours.ok("state", "locks", `-freeze=${reason}`);
+  expect(await ours.ok("state", "locks", "-freeze=again")).toContain(reason);
+  for (const [tool, wait] of [
+    [theirs, "0s"],
+    [ours, "1h"],
+  ] as const) {
+    const { code, text } = await tool.run("destroy", "-auto-approve", `-lock-timeout=${wait}`);
+    expect([code, text]).toEqual([1, expect.stringContaining(reason)]);
+  }
+  expect(await ours.ok("state", "pull")).toBe(before);
+  expect(await ours.ok("state", "locks", "-thaw")).toBe("State: thawed\n");
+}
+
 interface Reference {
   readonly tool: Dialect;
   readonly isInstalled: boolean;
@@ -97,6 +116,7 @@ export function testSharedState(type: string, server: () => BackendServer, refer
       await ours.ok("apply", "-auto-approve", "-var=v=one");
       expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toMatch(/"one" -> "two"/);
       expect(await ours.ok("output", "-raw", "v")).toBe("two");
+      await expectFreezeToStop(ours, theirs);
 
       for (const [holder, other] of [
         [ours, theirs],

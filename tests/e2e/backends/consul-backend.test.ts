@@ -43,6 +43,15 @@ async function openStore({ directory }: Sandbox) {
 describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { timeout: 120_000 }, () => {
   beforeAll(async () => (await startConsul({ port })).close);
 
+  it("refuses a freeze, which would end with its session", async () => {
+    const here = configured('path = "frozen"');
+    await run(here, "landform", "init");
+    expect(await run(here, "landform", "state locks -freeze=incident", 1)).toContain(
+      'The "consul" backend ends a lock',
+    );
+    expect(await run(here, "landform", "state locks")).toBe("State: not locked\n");
+  });
+
   it("tells side objects that a token may not see from none", async () => {
     const settings = 'acl { enabled=true default_policy="deny" tokens { master="root" } }';
     const { url, close } = await startConsul({ settings, token: "root" });

@@ -9,7 +9,7 @@ import { backendBlock, listen } from "../../support/servers/loopback.mjs";
 import { startOss } from "../../support/servers/oss.mjs";
 import { tableError } from "../../support/servers/oss-tablestore.mjs";
 import { testSharedPrefix } from "../../support/shared-prefix.js";
-import { toolIn } from "../../support/shared-state.js";
+import { expectFreezeToStop, toolIn } from "../../support/shared-state.js";
 import { describeLockOf, openBackendIn } from "../../support/store-contract.js";
 
 const terraform115 = process.env.LANDFORM_TERRAFORM_1_15;
@@ -58,6 +58,7 @@ describe.each([
     await ours.ok("apply", "-auto-approve", "-var=v=one");
     expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toMatch(/"one" -> "two"/);
     expect(await ours.ok("output", "-raw", "v")).toBe("two");
+    await expectFreezeToStop(ours, theirs);
 
     for (const [holder, other] of [
       [ours, theirs],

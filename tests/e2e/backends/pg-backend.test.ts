@@ -39,6 +39,14 @@ describe.skipIf(!havePostgres)("states in PostgreSQL (needs PostgreSQL)", { time
 
   describeStoreContract({ configure: (name) => ({ files: block(name) }) });
 
+  it("refuses a freeze, which would end with its connection", async () => {
+    const here = inPg("frozen");
+    await mustRun(here, ["init"]);
+    const { code, stderr } = await run(here, ["state", "locks", "-freeze=incident"]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('The "pg" backend ends a lock')]);
+    expect(await mustRun(here, ["state", "locks"])).toBe("State: not locked\n");
+  });
+
   it("plans a new state in read-only mode, and creates no table", async () => {
     const here = inPg("unwritten");
     const options = { dialect: "terraform", env: { LANDFORM_READ_ONLY: "1" } };

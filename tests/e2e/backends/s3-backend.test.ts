@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { haveTerraform, type RunOptions, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { haveMoto, type MotoServer, startMoto } from "../../support/servers/moto.mjs";
+import { expectFreezeToStop, toolIn } from "../../support/shared-state.js";
 import { describeStoreContract } from "../../support/store-contract.js";
 
 const secret = "s3cr3tK3y";
@@ -56,6 +57,18 @@ ${resource}`,
   const holder = `{"ID":"abc","Operation":"op","Info":"","Who":"me","Version":"1","Created":"2026-12-01T04:48:20Z","Path":"p"}`;
 
   describeStoreContract({ configure: (name) => ({ files: inS3(name, `${keys}\n    dynamodb_table = "locks"`) }) });
+
+  it.skipIf(!haveTerraform).each(["use_lockfile = true", 'dynamodb_table = "locks"'])(
+    "keeps Terraform out of a frozen state with %s (needs terraform)",
+    async (locking) => {
+      const here = sandbox(inS3(`frozen-${locking.slice(0, 3)}`, `${keys}\n    ${locking}`));
+      const [ours, theirs] = [toolIn(here, {}), toolIn(here, {}, "terraform")];
+      await ours.ok("init");
+      await ours.ok("apply", "-auto-approve");
+      await expectFreezeToStop(ours, theirs);
+      await theirs.ok("destroy", "-auto-approve");
+    },
+  );
 
   it("opens the state of an unpinned Terraform 1.5 team whose pipeline has keys in place of the profile", async () => {
     const here = sandbox(inS3("profile", 'profile = "laptop"\n    skip_requesting_account_id = true'));

@@ -50,6 +50,7 @@ const commands: readonly Benchmark[] = [
     prints: /\| plan-landing-zone \| \d+ /,
   },
   { script: "growth.mjs", options: "--scale 0 --usual-only", prints: /uses r0:terraform_data.link` \| \d/ },
+  { script: "state-locks.mjs", options: "2 1", prints: /state locks -all [\d.]+ s, ratio \d/ },
   { script: "one-of-many.mjs", options: "1 2 1", prints: /-changed-since=HEAD` \| \d/ },
   {
     script: "live-view.mjs",

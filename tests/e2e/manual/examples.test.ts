@@ -109,7 +109,9 @@ it.skipIf(!haveTerraform)(
     expect(box.read("before-landform.tfstate")).toContain("first");
 
     box.write(resource("third"));
-    expect(await shell(codeBlocks("docs/guides/other-pipelines.md", "sh").join(""))).toContain("0 added, 1 changed");
+    const [planStep, applyStep] = codeBlocks("docs/guides/other-pipelines.md", "sh");
+    await shell(planStep);
+    expect(await shell(applyStep)).toContain("0 added, 1 changed");
     expect(box.read("comment.md")).toContain("terraform_data.a");
 
     expect(await shell(all)).toContain("No changes");

@@ -5,6 +5,7 @@ import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
+import { toolIn } from "../../support/shared-state.js";
 
 const clients = [
   { name: "terraform", program: "terraform", isInstalled: haveTerraform, product: "Terraform" },
@@ -30,6 +31,26 @@ const files = { "main.tf": main, "item/main.tf": 'resource "terraform_data" "thi
 
 describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () => {
   const server = useRunServer();
+
+  it.skipIf(!haveTerraform).for(["local", "remote"])(
+    "a freeze stops applies with %s execution (needs terraform)",
+    async (mode) => {
+      const { name, id } = await server.workspace({ name: `frozen-${mode}`, "execution-mode": mode });
+      const box = sandbox({ ...files, "cloud.tf": cloud(`name = "${name}"`) });
+      const [ours, theirs] = [toolIn(box, server.env), toolIn(box, server.env, "terraform")];
+      await ours.ok("init");
+      await ours.ok("state", "locks", "-freeze=INC-4711 (database)");
+      expect(await ours.ok("state", "locks")).toMatch(/^State: frozen by .*\n {2}Reason: +INC-4711 \(database\)\n/);
+      const refused = await ours.run("apply", "-auto-approve", "-lock-timeout=1h");
+      expect([refused.code, refused.text]).toEqual([1, expect.stringContaining("Reason: INC-4711 (database)")]);
+      // With remote execution, Terraform's run would wait in the server's queue.
+      if (mode === "local") expect((await theirs.run("apply", "-auto-approve")).text).toContain("already locked");
+      expect(await server.api("GET", `/workspaces/${id}/runs`)).toEqual([]);
+      expect(await ours.ok("state", "locks", "-thaw")).toBe("State: thawed\n");
+      await server.api("POST", `/workspaces/${id}/actions/lock`, { reason: "audit" });
+      expect(await ours.ok("state", "locks", "-thaw")).toMatch(/^State: locked by .*reason: audit\n$/s);
+    },
+  );
 
   for (const { name, program, isInstalled, product } of clients) {
     /** Clients mostly wait between polls, so their tests run side by side. */

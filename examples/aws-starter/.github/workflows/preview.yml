@@ -27,13 +27,13 @@ jobs:
           landform init -all -root="@$STAGE"
           aws ssm put-parameter --name "/notes-$STAGE/mail-key" --type SecureString --overwrite \
             --value="${MAIL_KEY:?Add this secret to the environment preview}"
-          landform apply -all -root="@$STAGE" -auto-approve
+          exec landform apply -all -root="@$STAGE" -auto-approve
       - name: Remove
         if: github.event.pull_request.state == 'closed'
         run: |
           aws ssm delete-parameters --names "/notes-$STAGE/mail-key"
           landform init -all -root="@$STAGE"
-          landform destroy -all -root="@$STAGE" -auto-approve
+          exec landform destroy -all -root="@$STAGE" -auto-approve
       - name: Sweep
         if: github.event_name == 'schedule'
         env:

@@ -40,6 +40,15 @@ it("returns the store's ID of the lock, and its warnings", async () => {
 });
 
 describe("waiting for a lock", () => {
+  it("ends when a freeze takes the lock", async () => {
+    const freeze = held({ ...other, operation: "freeze", info: "frozen, reason: INC-1" }, { retryLater: true });
+    const { tries, diagnostics } = await acquire([held(other), freeze, locked], { timeoutMs: 60_000 });
+    expect([tries, diagnostics[0].extra]).toEqual([
+      [0, 1],
+      { kind: "stateFrozen", reason: "INC-1", who: "ann@laptop" },
+    ]);
+  });
+
   it.each([
     ["ends when it is released", [held(other), held(other), locked], { id: "store-id", tries: [0, 1, 3] }],
     ["doubles the pause up to 16 s", [held(other)], { id: undefined, tries: [0, 1, 3, 7, 15, 31, 47], seconds: 60 }],

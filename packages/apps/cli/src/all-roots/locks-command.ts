@@ -11,8 +11,8 @@ export const stateLocks = rootsCommand({
   flags: lockActionFlags,
   mostArguments: 0,
   printsDocument: () => true,
-  async run({ context, set, selection, run, flags }) {
-    const action = lockActionOf(context, flags);
+  async run({ context, set, selection, run, flags, given }) {
+    const action = lockActionOf(context, { flags, given });
     const changes = action && (await actOnLocksOfRoots(set, selection, action, run));
     if (action === undefined || changes === undefined) return 1;
     run.showRepeats();

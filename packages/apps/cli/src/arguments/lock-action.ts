@@ -5,7 +5,7 @@ import { report, reportError } from "../views/report.js";
 import type { OptionHelp } from "./help.js";
 
 /** The flags of `state locks`, with and without `-all`. */
-export const lockActionFlags = { freeze: flag.optionalString(), thaw: flag.bool(), json: flag.bool() };
+export const lockActionFlags = { freeze: flag.string(), thaw: flag.bool(), json: flag.bool() };
 
 export const lockActionOptions: readonly OptionHelp[] = [
   {
@@ -19,9 +19,10 @@ export const lockActionOptions: readonly OptionHelp[] = [
 /** Undefined after errors, which were shown. */
 export function lockActionOf(
   context: CommandContext,
-  { freeze: reason, thaw }: FlagValues<typeof lockActionFlags>,
+  { flags, given }: { readonly flags: FlagValues<typeof lockActionFlags>; readonly given: ReadonlySet<string> },
 ): LockAction | undefined {
-  if (reason === undefined) return { kind: thaw ? "thaw" : "read" };
+  const { freeze: reason, thaw } = flags;
+  if (!given.has("freeze")) return { kind: thaw ? "thaw" : "read" };
   if (thaw) return void reportError(context, "Invalid argument", "Use either -freeze or -thaw.");
   // In `-freeze -json`, the second flag is the value of the first.
   if (reason.startsWith("-"))

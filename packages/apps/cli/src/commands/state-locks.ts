@@ -26,7 +26,7 @@ export const stateLocks: Command = {
     if (parsed.error !== undefined) return usageError(context, stateLocks.usage, parsed.error);
     if (parsed.args.length > 0)
       return wrongArguments(context, stateLocks.usage, "This command takes no arguments. Quote a reason with spaces.");
-    const action = lockActionOf(context, parsed.flags);
+    const action = lockActionOf(context, parsed);
     if (action === undefined) return 1;
     const { value: project } = await openProject(await projectOptions(context));
     const sources = project.lookup;

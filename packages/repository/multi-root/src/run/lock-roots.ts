@@ -1,15 +1,11 @@
-import { existsSync } from "node:fs";
-import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { hasErrors } from "@landform/diagnostics";
 import {
   actOnLock,
-  declaredBackend,
-  hasRemoteWorkspaces,
   type LockAction,
   type LockChange,
   type OpenedLock,
   openLock,
   openProject,
-  type Project,
   withBackend,
 } from "@landform/project";
 import { backendOfRoot } from "@landform/repository/states";
@@ -48,23 +44,11 @@ async function firstAttempt(root: Root, action: LockAction): Promise<RootResult<
   const { value: project } = await openProject(root.options);
   const { rootErrors, lookup: sources } = project;
   if (hasErrors(rootErrors)) return { value: undefined, diagnostics: rootErrors, sources };
-  const { value: opened, diagnostics } = await openLockOfRoot(project, root.backendConfig ?? []);
+  const { value: backend, diagnostics: outdated } = await backendOfRoot(project, root.backendConfig ?? []);
+  if (backend === undefined) return { value: undefined, diagnostics: outdated, sources };
+  const { value: opened, diagnostics } = await openLock(withBackend(project, { ...backend, kind: "resolved" }));
   if (opened === undefined) return { value: undefined, diagnostics, sources };
   const { value: change, diagnostics: problems } = await actOnLock(opened, action);
   if (problems.some(({ extra }) => extra?.kind === "lockHeld")) return { value: { kind: "busy", opened }, diagnostics };
   return { value: change && { kind: "done", change }, diagnostics: [...diagnostics, ...problems], sources };
-}
-
-/** In a fresh checkout, this uses the backend that `apply -all` would initialize, and downloads nothing. */
-async function openLockOfRoot(
-  project: Project,
-  backendConfig: readonly string[],
-): Promise<WithDiagnostics<OpenedLock | undefined>> {
-  const { value: inUse, diagnostics } = await backendOfRoot(project, backendConfig);
-  if (inUse !== undefined) return openLock(withBackend(project, { ...inUse, kind: "resolved" }));
-  // Only `init` selects the workspace of a `cloud` block.
-  const isFresh = !existsSync(project.dataDirectory.backendState) && !hasRemoteWorkspaces(project);
-  const declared = isFresh ? (await declaredBackend(project, backendConfig)).value : undefined;
-  if (declared?.isComplete !== true) return { value: undefined, diagnostics };
-  return openLock(withBackend(project, { ...declared, kind: "resolved" }));
 }

@@ -50,7 +50,7 @@ it.each([
 ])("releases the lock only if the server's state is current: the upload $upload", async ({ uploaded, want }) => {
   const { server, open } = setUp({ uploaded });
   const store = open();
-  const { id } = await store.locking.tryLock({ id: "1" });
+  const { id } = await store.locking.tryLock({ id: "1", info: "" });
   await store.write(Buffer.from("snapshot"), { file: {} });
   expect(await store.locking.unlock(id)).toMatchObject({ kind: want });
   expect(server.reason === undefined).toBe(want === "unlocked");
@@ -59,11 +59,11 @@ it.each([
 it("tells two runs of one user apart, and leaves the lock to the one that took it over", async () => {
   const { open } = setUp();
   const [first, second] = [open().locking, open().locking];
-  const { id } = await first.tryLock({ id: "1", who: "me" });
-  expect(await second.tryLock({ id: "2", who: "me" })).toMatchObject({ kind: "held" });
+  const { id } = await first.tryLock({ id: "1", who: "me", info: "" });
+  expect(await second.tryLock({ id: "2", who: "me", info: "" })).toMatchObject({ kind: "held" });
   expect(await second.unlock("o/other")).toMatchObject({ kind: "failed" });
   await second.unlock(id);
-  await second.tryLock({ id: "2", who: "me" });
+  await second.tryLock({ id: "2", who: "me", info: "" });
   expect(await first.confirm()).toBe("lost");
   await first.unlock(id);
   expect(await second.confirm()).toBe("held");
