@@ -67,7 +67,9 @@ function valuesPlannedDifferently(root: DriftedRoot, planned: Planned): Readonly
 
 /** A key that is equal for edits which differ only in their value, and in the name of a variable that they add. */
 function placeId(edit: Edit, _: number, all: readonly Edit[]): string {
-  const { file, location, patch } = edit;
+  const { file, location, patch, instance } = edit;
+  // An edit that tests `each.key` sets the value of one instance only.
+  if (instance !== undefined) return `${locationId(edit)} ${instance.key}`;
   const variable = all
     .find((each) => each.variable !== undefined)
     ?.variable?.split(" ")

@@ -1,4 +1,4 @@
-import type { Value } from "@landform/cty";
+import { dynamicNull, objectValue, type Value } from "@landform/cty";
 import type { TextEdit } from "@landform/diagnostics";
 import { quoteText } from "@landform/hcl";
 import type { Draft } from "../../files/draft.js";
@@ -6,7 +6,7 @@ import { primitiveText } from "../values/parts.js";
 import { applyPatch } from "../values/patch.js";
 import { containerSplices } from "./container-splices.js";
 import type { Edit, Span, Syntax } from "./edit.js";
-import { escapeTemplate, fillPlaceholder, inlineLiteral, literalLines } from "./literal.js";
+import { escapeTemplate, fillPlaceholder, fillWithTable, inlineLiteral, literalLines } from "./literal.js";
 import { SourceText, type Splice } from "./source-text.js";
 
 /** `draft` with these edits applied. Their offsets refer to its files. Undefined if two of them overlap. */
@@ -35,14 +35,16 @@ export function splicesByFile(
 
 /** A key that is equal for edits which write the same value to the same location. */
 export function editId(edit: Edit): string {
-  const { location, base, patch } = edit;
+  const { location, base, patch, instance } = edit;
   return location.kind === "removal"
     ? locationId(edit)
-    : `${locationId(edit)} ${inlineLiteral(applyPatch(base, patch), "json")}`;
+    : `${locationId(edit)} ${JSON.stringify(instance?.key)} ${inlineLiteral(applyPatch(base, patch), "json")}`;
 }
 
 /** A key that is equal for edits of the same location. */
-export function locationId({ file, location, patch }: Edit): string {
+export function locationId(edit: Edit): string {
+  const { file, patch } = edit;
+  const location = edit.instance?.lookup ?? edit.location;
   if (location.kind === "value" || location.kind === "text") return `${file} ${location.start}`;
   if (location.kind === "code") return `${file} ${location.start} ${location.code}`;
   const place = `${file} ${location.container.start} ${location.container.kind} ${location.kind}`;
@@ -55,17 +57,7 @@ export function locationId({ file, location, patch }: Edit): string {
 type Merged = Edit & { readonly id: string; readonly value: Value };
 
 function textSplicesOf(edits: readonly Edit[], source: SourceText): readonly Splice[] {
-  const merged = [...Map.groupBy(edits, locationId)].flatMap(([id, [first, ...rest]]): readonly Merged[] =>
-    first
-      ? [
-          {
-            ...first,
-            id,
-            value: rest.reduce((sum, { patch }) => applyPatch(sum, patch), applyPatch(first.base, first.patch)),
-          },
-        ]
-      : [],
-  );
+  const merged = [...Map.groupBy(edits, locationId)].flatMap(([id, own]) => mergeEdits(id, own, source) ?? []);
   const replaced = merged.flatMap(({ location, value, syntax }): readonly Splice[] => {
     if ("container" in location) return [];
     const { start, end } = location;
@@ -85,6 +77,22 @@ function textSplicesOf(edits: readonly Edit[], source: SourceText): readonly Spl
     return own[0] ? containerSplices({ ...own[0], removed, added }, source) : [];
   });
   return [...replaced, ...reshaped];
+}
+
+/** Combine the edits of one location. */
+function mergeEdits(id: string, edits: readonly Edit[], source: SourceText): Merged | undefined {
+  const [first] = edits;
+  if (first === undefined) return undefined;
+  const valueAfter = (own: readonly Edit[]): Value =>
+    own.reduce((sum, { patch }) => applyPatch(sum, patch), first.base ?? dynamicNull);
+  const byKey = Map.groupBy(edits, ({ instance }) => instance?.key ?? "");
+  const lookup = first.instance?.lookup;
+  if (byKey.size === 1 || lookup === undefined || !("code" in lookup))
+    return { ...first, id, value: valueAfter(edits) };
+  const value = objectValue(new Map(Array.from(byKey, ([key, own]) => [key, valueAfter(own)])));
+  // The lines of a new item are indented when it is inserted.
+  const indent = lookup.kind === "code" ? source.indentAt(lookup.start) : "";
+  return { ...first, id, value, location: { ...lookup, code: fillWithTable(lookup.code ?? "", value, indent) } };
 }
 
 /** The text that replaces a literal. A string keeps its style: a heredoc, a YAML block scalar, or YAML's quotes. */

@@ -61,7 +61,7 @@ function isObject({ value }: AddedItem): boolean {
 function renderItemLines(item: AddedItem, syntax: Syntax): readonly string[] {
   if (item.code !== undefined) {
     const code = fillPlaceholder(item.code, item.value);
-    return item.kind === "member" ? [keyPrefix(item.name, syntax) + code] : ["", ...code.split("\n")];
+    return item.kind === "member" ? (keyPrefix(item.name, syntax) + code).split("\n") : ["", ...code.split("\n")];
   }
   if (item.kind === "block") return ["", ...blockLines(item.name, item.value, item.schema)];
   if (item.kind === "element") return elementLines(item.value, syntax);

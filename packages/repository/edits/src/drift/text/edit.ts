@@ -59,4 +59,13 @@ export interface Edit {
   readonly onlyIn?: string | undefined;
   /** Set if the new code reads a new variable: the file and the name of its declaration. */
   readonly variable?: string | undefined;
+  /** Set if the new code tests `each.key`. */
+  readonly instance?: KeyedEdit | undefined;
+}
+
+/** The edits for several instances of a `for_each` are combined into one lookup. */
+interface KeyedEdit {
+  readonly key: string;
+  /** The location of that lookup. Its placeholder stands for the map of the new values by key. */
+  readonly lookup: EditLocation;
 }

@@ -23,6 +23,16 @@ export function fillPlaceholder(code: string, value: Value): string {
   return code.replaceAll(patchedValue, () => inlineLiteral(value, "hcl"));
 }
 
+const longestInlineTable = 40;
+
+/** Like `fillPlaceholder`, but a long map gets a line for each entry. `indent` is that of the line where `code` starts. */
+export function fillWithTable(code: string, table: Value, indent: string): string {
+  if (inlineLiteral(table, "hcl").length <= longestInlineTable) return fillPlaceholder(code, table);
+  const before = code.slice(0, code.indexOf(patchedValue));
+  const margin = /\n([ \t]*).*$/.exec(before)?.[1] ?? indent;
+  return code.replace(patchedValue, () => literalLines(table, "hcl").join(`\n${margin}`));
+}
+
 /** `value` as lines of code. A list of primitives stays on one line. */
 export function literalLines(value: Value, syntax: Syntax): readonly string[] {
   const members = membersOf(value);

@@ -139,9 +139,11 @@ function editsForOverrideExpressions(
 ): TraceResults {
   const isHcl = (context.syntax ?? syntaxOfFile(range.filename)) === "hcl";
   if (!isHcl || context.frame.values === undefined || "reason" in context.code.ownership(range.filename)) return [];
-  return [...first, ...overrideExpressions(override, context)].flatMap(({ code, edits, onlyIn, variable }) =>
+  const key = context.eachKey;
+  return [...first, ...overrideExpressions(override, context)].flatMap(({ code, edits, onlyIn, variable, lookup }) =>
     candidatesIn(editOrDeadEndAt(range, locationFor(code), override.patch, context, override.old)).map((candidate) => {
-      const uses = candidate.edits.map((edit): Edit => ({ ...edit, variable }));
+      const instance = key === undefined || lookup === undefined ? undefined : { key, lookup: locationFor(lookup) };
+      const uses = candidate.edits.map((edit): Edit => ({ ...edit, variable, instance }));
       return { ...candidate, edits: [...edits, ...uses].map((edit): Edit => ({ ...edit, isNarrowing: true, onlyIn })) };
     }),
   );

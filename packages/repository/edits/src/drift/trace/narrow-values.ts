@@ -32,6 +32,8 @@ export interface NarrowValue {
   readonly edits: readonly Edit[];
   readonly onlyIn?: Edit["onlyIn"];
   readonly variable?: string;
+  /** What replaces `code` if several instances of a `for_each` need it. Its placeholder stands for their values by key. */
+  readonly lookup?: string;
 }
 
 /**
@@ -50,17 +52,18 @@ export function overrideExpressions(override: Override, context: TraceContext): 
     type: typeText(applyPatch(override.old, override.patch)),
     default: override.old,
   };
-  const byTest = (tests: readonly string[], onlyIn?: string): NarrowValue => ({
-    code: `${tests.join(" && ")} ? ${patchedValue} : ${old}`,
-    edits: [],
-    onlyIn,
-  });
   const keyTests = eachKey === undefined ? [] : [`each.key == "${quoteText(eachKey)}"`];
+  const byTests = (environmentTest?: string, onlyIn?: string): NarrowValue => {
+    const tests = environmentTest === undefined ? keyTests : [environmentTest, ...keyTests];
+    const byKey = `lookup(${patchedValue}, each.key, ${old})`;
+    const lookup = environmentTest === undefined ? byKey : `${environmentTest} ? ${byKey} : ${old}`;
+    return { code: `${tests.join(" && ")} ? ${patchedValue} : ${old}`, edits: [], onlyIn, lookup };
+  };
   // Test instance keys only in the root module, because a called module should not know the keys of one caller.
   const mayTestKey = keyTests.length > 0 && frame.values?.node.call === undefined;
   const environment = environmentNameExpression(context);
   return [
-    ...(mayTestKey ? [byTest(keyTests)] : []),
+    ...(mayTestKey ? [byTests()] : []),
     ...overrideByInstanceKey(variable, override, context),
     ...(override.oldCode ? [] : overrideInEnvironmentTable(name, override, context)),
     ...overrideWithVariable(
@@ -69,9 +72,7 @@ export function overrideExpressions(override: Override, context: TraceContext): 
       override,
       context,
     ),
-    ...(environment
-      ? [byTest([`${environment.code} == "${quoteText(environment.name)}"`, ...keyTests], environment.name)]
-      : []),
+    ...(environment ? [byTests(`${environment.code} == "${quoteText(environment.name)}"`, environment.name)] : []),
   ];
 }
 
