@@ -152,3 +152,29 @@ it("names the argument that keeps a module from moving, but not its value", asyn
 #   module.a.random_pet.policy -> module.b.random_pet.policy: prefix (unknown until apply)\n`);
   expect(proposal).not.toContain("hush");
 });
+
+const sites = (prefix, count) =>
+  `for (let i = 0; i < ${count}; i++)
+    component("${prefix}" + i, () => resource("terraform_data", "files", { input: { name: "${prefix}" + i, size: i } }));`;
+
+it("tells 40 components apart by a number", async () => {
+  const { run } = await edited(program(sites("old", 40)), program(sites("new", 40)));
+  const want = Array.from({ length: 40 }, (_, index) => call(`old${index}`, `new${index}`));
+  expect(callsIn(await run("moves")).sort()).toEqual(want.sort());
+});
+
+it("reports a crowd of components once, and still finds the renames beside it", async () => {
+  const others = (key) => `service("${key}", "t"); component("${key}2", () => password("admin"));`;
+  // `inner` is scored, but the component around it could be any of the crowd.
+  const nested = (key) =>
+    `component("${key}", () => {
+      resource("terraform_data", "files", { input: { name: "${key}" } });
+      component("${key}x", () => password("inner"));
+    });`;
+  const code = (prefix, key) => program(`${sites(prefix, 101)} ${others(key)} ${nested(`${prefix}est`)}`);
+  const { run } = await edited(code("old", "orders"), code("new", "sales"));
+  const text = await run("moves");
+  expect(callsIn(text)).toEqual([call("orders", "sales"), call("orders2", "sales2")]);
+  const [, from, to] = /too many to compare.*\n# {3}from (.*)\n# {3}to {3}(.*)/.exec(text);
+  expect([from.split(", ").length, to.split(", ").length]).toEqual([102, 102]);
+});

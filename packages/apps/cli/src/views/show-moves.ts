@@ -13,6 +13,7 @@ export function movesText(found: FoundMoves, writtenTo: string | undefined): str
     ignoredNote(found),
     ...open.ambiguous.filter((each) => !isPair(each)).map(ambiguityNote),
     tieNote(found),
+    crowdNote(found),
     callNote(found),
     decisionNote(open),
     conclusion(found, writtenTo),
@@ -130,6 +131,12 @@ function tieNote(found: FoundMoves): readonly string[] {
   const heading =
     'Ambiguous: these components fit equally well. Call "moved" with the two keys of each that was renamed.';
   return tied.length === 0 ? [] : [heading, `  from ${keys("from")}`, `  to   ${keys("to")}`];
+}
+
+function crowdNote({ crowd: { from, to } }: FoundMoves): readonly string[] {
+  const heading =
+    'Ambiguous: these components are too many to compare. Call "moved" with the two keys of each that was renamed.';
+  return to.length === 0 ? [] : [heading, `  from ${from.join(", ")}`, `  to   ${to.join(", ")}`];
 }
 
 const mostObstacles = 20;

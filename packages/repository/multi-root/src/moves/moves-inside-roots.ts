@@ -44,8 +44,8 @@ export async function findMovesInsideRoots(
       run.report(name, diagnostics, project.lookup);
       return undefined;
     }
-    const { blocks, ambiguous, components, obstacles } = found;
-    if ([blocks, ambiguous, components, obstacles].some(({ length }) => length > 0))
+    const { blocks, ambiguous, components, crowd, obstacles } = found;
+    if ([blocks, ambiguous, components, crowd.to, obstacles].some(({ length }) => length > 0))
       results.push({ name, project, plan, found });
   }
   return results;

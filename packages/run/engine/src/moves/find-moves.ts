@@ -19,6 +19,7 @@ import {
   validCalls,
   worthwhileCalls,
 } from "./component-calls.js";
+import type { Crowd } from "./component-crowd.js";
 import { displacedObjects } from "./displaced-objects.js";
 import { Evidence } from "./evidence.js";
 import { probeChoices, referredOrphans, type Walked } from "./follow-references.js";
@@ -49,6 +50,7 @@ export interface FoundMoves {
   readonly replaced: Addresses;
   /** The components that seem to be renamed. Only the user can decide that. */
   readonly components: readonly FoundComponent[];
+  readonly crowd: Crowd;
   /** Why objects that the plan still destroys cannot move to the addresses that they resemble. */
   readonly obstacles: readonly Obstacle[];
 }
@@ -88,7 +90,7 @@ export async function findMoves(
     ...ties.map(({ orphans, vacancies }) => ({ from: sorted(orphans), to: sorted(vacancies) })),
     ...doubtful.map(([vacancy, orphan]) => ({ from: [orphan.address], to: [vacancy.address] })),
   ];
-  const open = { ambiguous, undecided: search.undecided(settled), components: [], obstacles: [] };
+  const open = { ambiguous, undecided: search.undecided(settled), components: [], crowd: search.crowd, obstacles: [] };
   // An instance that a failed plan has not reached might fit as well as those that it has.
   if (hasErrors(diagnostics))
     return { value: { blocks: [], pairs: [], ...open, destroyed: [], replaced: [] }, diagnostics };
@@ -194,6 +196,7 @@ class Search {
   diagnostics: readonly Diagnostic[] = [];
   calls: readonly TriedCall[] = [];
   tiedCalls: readonly RenamedComponent[] = [];
+  crowd: Crowd = { from: [], to: [] };
   readonly #context: OperationContext;
   readonly #memory: SearchMemory;
   readonly #moves: Moves;
@@ -248,7 +251,7 @@ class Search {
   async #tryComponents({ vacancies, pairs: evident, modules }: Settled): Promise<void> {
     if (modules === undefined || hasErrors(this.diagnostics)) return;
     const context = this.#context;
-    const { likely, tied } = renamedComponents({
+    const { likely, tied, crowd } = renamedComponents({
       config: context.config,
       moves: this.#moves,
       orphans: this.orphans,
@@ -256,6 +259,7 @@ class Search {
       evident,
     });
     this.tiedCalls = tied;
+    this.crowd = crowd;
     if (likely.length === 0) return;
     const trial = { context, request: planRequest(this.#original), modules };
     const members = new Set(likely.flatMap(({ pairs }) => pairs.flat()));

@@ -2,6 +2,14 @@ import { type AbsResourceInstance, formatAbsResourceInstance, type Module } from
 import { addToGroup } from "@landform/diagnostics";
 import type { Orphan, Vacancy } from "./candidates.js";
 
+/** The keys worth trying for a component. */
+export interface PossibleKeys {
+  /** Those that an evident pair or a move of the configuration points to. There are a few for each member. */
+  readonly indicated: ReadonlySet<string>;
+  /** The rest, as one list for each place. Components with the same place share its list. */
+  readonly others: readonly (readonly string[])[];
+}
+
 /**
  * An index of the keys that the components of one module may have had. It lists each orphan under its "place": the address
  * that remains without the key, and that is the same in the renamed component.
@@ -9,18 +17,26 @@ import type { Orphan, Vacancy } from "./candidates.js";
 export class FormerKeys {
   readonly #path: Module;
   readonly #evident: ReadonlyMap<Vacancy, Orphan>;
+  readonly #declared: ReadonlySet<string>;
   /** By place: the keys that have an orphan there. */
   readonly #all = new Map<string, Set<string>>();
   /** By place: the keys whose orphan there is in no evident pair. */
   readonly #unpaired = new Map<string, string[]>();
   readonly #differences = new Map<string, readonly string[]>();
 
-  constructor(path: Module, orphans: readonly Orphan[], evident: ReadonlyMap<Vacancy, Orphan>) {
+  /** A key that is still `declared` is no former one. */
+  constructor(
+    path: Module,
+    orphans: readonly Orphan[],
+    evident: ReadonlyMap<Vacancy, Orphan>,
+    declared: ReadonlySet<string>,
+  ) {
     this.#path = path;
     this.#evident = evident;
+    this.#declared = declared;
     const paired = new Set(evident.values());
     for (const orphan of orphans) {
-      for (const key of this.#keysIn(orphan.address)) {
+      for (const key of this.keysIn(orphan.address)) {
         const place = this.#placeOf(orphan.address, key);
         this.#all.set(place, (this.#all.get(place) ?? new Set<string>()).add(key));
         if (!paired.has(orphan)) addToGroup(this.#unpaired, place, key);
@@ -30,14 +46,11 @@ export class FormerKeys {
 
   /**
    * The keys worth trying for the component `key`, which has these vacancies. Any other would move nothing, or contradict
-   * an evident pair.
+   * an evident pair. `origins` are the addresses from which the configuration moves objects into it.
    */
-  of(key: string, vacancies: readonly Vacancy[]): ReadonlySet<string> {
+  of(key: string, vacancies: readonly Vacancy[], origins: readonly AbsResourceInstance[]): PossibleKeys {
     const placeOf = ({ address }: Vacancy): string => this.#placeOf(address, key);
-    const evidentKeys = vacancies.flatMap((vacancy) => {
-      const orphan = this.#evident.get(vacancy);
-      return orphan === undefined ? [] : this.#keysIn(orphan.address);
-    });
+    const sources = [...vacancies.flatMap((vacancy) => this.#evident.get(vacancy)?.address ?? []), ...origins];
     // Where a vacancy has its orphan, no other key may bring one. The most common such place rules out the most keys.
     const keysAt = (place: string): number => this.#all.get(place)?.size ?? 0;
     const [filled = ""] = vacancies
@@ -45,7 +58,17 @@ export class FormerKeys {
       .map(placeOf)
       .sort((a, b) => keysAt(b) - keysAt(a));
     const open = vacancies.filter((vacancy) => !this.#evident.has(vacancy)).map(placeOf);
-    return new Set([...evidentKeys, ...open.flatMap((place) => this.#keysWithOrphanAt(place, filled))]);
+    return {
+      indicated: new Set(sources.flatMap((address) => this.keysIn(address))),
+      others: open.map((place) => this.#keysWithOrphanAt(place, filled)),
+    };
+  }
+
+  /** Each way to read the name of an object's block as that of a component's member. */
+  keysIn(address: AbsResourceInstance): readonly string[] {
+    const [, name = ""] = blockIn(this.#path, address)?.split(".") ?? [];
+    const prefixes = Array.from(name.matchAll(/_/g), ({ index }) => name.slice(0, index));
+    return prefixes.filter((key) => /^[A-Za-z_][\w-]*$/.test(key) && !this.#declared.has(key));
   }
 
   /** The keys that have an unpaired orphan at `place`, and no orphan at `butNotAt`. */
@@ -55,13 +78,6 @@ export class FormerKeys {
     const keys = this.#differences.get(id) ?? (this.#unpaired.get(place) ?? []).filter((key) => !excluded?.has(key));
     this.#differences.set(id, keys);
     return keys;
-  }
-
-  /** Each way to read the name of an object's block as that of a component's member. */
-  #keysIn(address: AbsResourceInstance): readonly string[] {
-    const [, name = ""] = blockIn(this.#path, address)?.split(".") ?? [];
-    const prefixes = Array.from(name.matchAll(/_/g), ({ index }) => name.slice(0, index));
-    return prefixes.filter((key) => /^[A-Za-z_][\w-]*$/.test(key));
   }
 
   #placeOf(address: AbsResourceInstance, key: string): string {

@@ -2,11 +2,13 @@
 // with another prefix.
 import { formatAbsResourceInstance, type Module, type MoveEndpoint } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import { addToGroup } from "@landform/diagnostics";
 import { differingLeaves } from "@landform/plan";
 import type { Moves } from "../refactoring/move-objects.js";
 import { destinationOf, type MoveStatement } from "../refactoring/move-statement.js";
 import { storedInstances } from "../state-index.js";
 import type { Orphan, Vacancy } from "./candidates.js";
+import { type Crowd, crowdedComponents, crowdOf, type NewComponent } from "./component-crowd.js";
 import { blockIn, FormerKeys } from "./former-keys.js";
 import { statementOf } from "./moved-blocks.js";
 import { blockOf, type Pair } from "./tie-breakers.js";
@@ -29,6 +31,7 @@ export interface Renames {
   readonly likely: readonly RenamedComponent[];
   /** Those that fit no better than another with the same old or new objects. */
   readonly tied: readonly RenamedComponent[];
+  readonly crowd: Crowd;
 }
 
 export interface Leftovers {
@@ -42,30 +45,56 @@ export interface Leftovers {
 
 /** The renames that best explain the orphans and vacancies, and that contradict no evident pair. */
 export function renamedComponents(leftovers: Leftovers): Renames {
-  const { config, moves, evident } = leftovers;
-  const ranked = editableModules(config)
-    .flatMap((node) => {
-      const candidates = candidatesIn(node, leftovers);
-      const moved = Map.groupBy(candidates.length > 0 ? moves.moved : [], ({ to }) => blockIn(node.path, to));
-      return candidates.map((rename) => ({ rename, score: scoreOf(rename, evident, moved) }));
-    })
+  const searches = editableModules(leftovers.config).flatMap((node) => searchModule(node, leftovers) ?? []);
+  const ranked = searches
+    .flatMap(({ scored }) => scored)
     .sort((a, b) => compareScores(b.score, a.score) || a.rename.to.length - b.rename.to.length);
-  const [likely, tied]: [RenamedComponent[], RenamedComponent[]] = [[], []];
-  const taken = new Set<Vacancy | Orphan>();
-  for (const level of Map.groupBy(ranked, ({ score }) => score.join()).values()) {
-    const open = level.map(({ rename }) => rename).filter(({ pairs }) => !pairs.flat().some((end) => taken.has(end)));
-    // The call for a component also covers those inside it, which come later.
-    const distinct = Map.groupBy(open, ({ pairs }) => pairs.map(([to, from]) => `${from.name} ${to.name}`).join("\n"));
-    const rivals = [...distinct.values()].flatMap((same) => same.slice(0, 1));
-    const claims = Map.groupBy(
-      rivals.flatMap(({ pairs }) => pairs.flat()),
-      (end) => end,
-    );
-    for (const rename of rivals)
-      (rename.pairs.flat().every((end) => claims.get(end)?.length === 1) ? likely : tied).push(rename);
-    for (const end of claims.keys()) taken.add(end);
+  const levels = [...Map.groupBy(ranked, ({ score }) => score.join()).values()];
+  // A rename that was not scored has no evident member, so it competes only with others that have none.
+  const byEvidence = Map.groupBy(levels, ([first]) => first?.score[0] !== 0);
+  const choice: Choice = { likely: [], tied: [], taken: new Set(), contested: new Set() };
+  for (const level of byEvidence.get(true) ?? []) chooseAmong(level, choice);
+  const crowds = searches.map(({ crowded, orphansByKey }) => crowdOf(crowded, orphansByKey, choice.taken));
+  for (const end of crowds.flatMap(({ ends }) => ends)) choice.contested.add(end);
+  for (const level of byEvidence.get(false) ?? []) chooseAmong(level, choice);
+  return {
+    likely: withoutInner(choice.likely),
+    tied: withoutInner(choice.tied),
+    crowd: { from: crowds.flatMap(({ from }) => from), to: crowds.flatMap(({ to }) => to) },
+  };
+}
+
+interface Scored {
+  readonly rename: RenamedComponent;
+  readonly score: readonly number[];
+}
+
+interface Choice {
+  readonly likely: RenamedComponent[];
+  readonly tied: RenamedComponent[];
+  /** The ends of better renames. */
+  readonly taken: Set<Vacancy | Orphan>;
+  /** The ends that a better rename may have, depending on those that were not scored. */
+  readonly contested: Set<Vacancy | Orphan>;
+}
+
+/** Add to the choice those of the equally good renames whose objects no better one has taken. */
+function chooseAmong(level: readonly Scored[], { likely, tied, taken, contested }: Choice): void {
+  const open = level.map(({ rename }) => rename).filter(({ pairs }) => !pairs.flat().some((end) => taken.has(end)));
+  // The call for a component also covers those inside it, which come later.
+  const distinct = Map.groupBy(open, ({ pairs }) => pairs.map(([to, from]) => `${from.name} ${to.name}`).join("\n"));
+  const rivals = [...distinct.values()].flatMap((same) => same.slice(0, 1));
+  const claims = Map.groupBy(
+    rivals.flatMap(({ pairs }) => pairs.flat()),
+    (end) => end,
+  );
+  const inDoubt = new Set(rivals.filter(({ pairs }) => pairs.flat().some((end) => contested.has(end))));
+  for (const rename of rivals) {
+    const ends = rename.pairs.flat();
+    const isAlone = !inDoubt.has(rename) && ends.every((end) => claims.get(end)?.length === 1);
+    (isAlone ? likely : tied).push(rename);
+    for (const end of ends) (inDoubt.has(rename) ? contested : taken).add(end);
   }
-  return { likely: withoutInner(likely), tied: withoutInner(tied) };
 }
 
 /** What the calls declare together. A member of two renamed components follows the inner one. */
@@ -96,14 +125,22 @@ function editableModules(node: ModuleNode): readonly ModuleNode[] {
   return [node, ...local.flatMap(editableModules)];
 }
 
-function candidatesIn({ path, module }: ModuleNode, leftovers: Leftovers): readonly RenamedComponent[] {
+interface ModuleSearch {
+  readonly scored: readonly Scored[];
+  /** The components for which only the indicated keys were scored. */
+  readonly crowded: readonly NewComponent[];
+  readonly orphansByKey: ReadonlyMap<string, readonly Orphan[]>;
+}
+
+function searchModule({ path, module }: ModuleNode, leftovers: Leftovers): ModuleSearch | undefined {
   const components = module.program?.components;
-  if (components === undefined || components.size === 0) return [];
+  if (components === undefined || components.size === 0) return undefined;
   const { moves, orphans, vacancies, evident } = leftovers;
   const oldBlocks = Map.groupBy(orphans, ({ address }) => blockIn(path, address));
   const newBlocks = Map.groupBy(vacancies, ({ address }) => blockIn(path, address));
   const origins = new Set(storedInstances(moves.state).map((each) => blockIn(path, moves.previousAddress(each))));
-  const formerKeys = new FormerKeys(path, orphans, evident);
+  const formerKeys = new FormerKeys(path, orphans, evident, new Set(components.keys()));
+  const moved = Map.groupBy(moves.moved, ({ to }) => blockIn(path, to));
   const positions = new Map(Array.from(oldBlocks.keys(), (block, position) => [block, position]));
   const paired = new Set([...evident].flat());
   const contradicts = ([vacancy, orphan]: Pair): boolean =>
@@ -121,12 +158,18 @@ function candidatesIn({ path, module }: ModuleNode, leftovers: Leftovers): reado
     }
     return pairs.length === 0 ? undefined : { module: path, from, to, statements, pairs };
   };
-  return [...components].flatMap(([to, declared]) => {
+  const fresh = [...components].flatMap(([key, declared]): readonly NewComponent[] => {
     const members = declared.filter((member) => !member.startsWith("data."));
     // The state knows the component under this key already.
     if (members.some((member) => origins.has(member))) return [];
-    const ownVacancies = members.flatMap((member) => newBlocks.get(member) ?? []);
-    const keys = [...formerKeys.of(to, ownVacancies)].filter((from) => !components.has(from));
+    const own = members.flatMap((member) => newBlocks.get(member) ?? []);
+    const sources = members.flatMap((member) => moved.get(member) ?? []).map(({ from }) => from);
+    return [{ key, members, vacancies: own, ...formerKeys.of(key, own, sources) }];
+  });
+  const crowded = crowdedComponents(fresh);
+  const renames = fresh.flatMap((component) => {
+    const { key: to, members, indicated, others } = component;
+    const keys = [...new Set([...indicated, ...(crowded.has(component) ? [] : others.flat())])];
     // Ties are reported in the order of the members, and then in that of their old blocks.
     const ordered = members.flatMap((member) =>
       keys
@@ -136,6 +179,11 @@ function candidatesIn({ path, module }: ModuleNode, leftovers: Leftovers): reado
     );
     return [...new Set(ordered.map(({ from }) => from))].flatMap((from) => candidate(from, to, members) ?? []);
   });
+  const orphansByKey = new Map<string, Orphan[]>();
+  for (const orphan of orphans)
+    for (const key of formerKeys.keysIn(orphan.address)) addToGroup(orphansByKey, key, orphan);
+  const scored = renames.map((rename) => ({ rename, score: scoreOf(rename, evident, moved) }));
+  return { scored, crowded: [...crowded], orphansByKey };
 }
 
 function formerMember(member: string, from: string, to: string): string {
