@@ -10,10 +10,25 @@ describe("past a limit, with a small heap", { timeout: 120_000 }, () => {
   const env = { NODE_OPTIONS: "--max-old-space-size=256" };
   const call = (source: string, count: number) => `module "m" {\nsource = "${source}"\ncount = ${count}\n}\n`;
   const data = (count: number) => `resource "terraform_data" "a" { count = ${count} }\n`;
+  const later = (body: string) => `resource "terraform_data" "b" {\ncount = 600000\n${body}\n}\n`;
 
   it.each([
     { name: "count", files: { "main.tf": data(1e9) }, want: "more than the limit of 1,000,000 instances" },
     { name: "count in a module", files: { "main.tf": call("./a", 100), "a/main.tf": data(20_000) }, want: "1,020,000" },
+    { name: "two blocks", files: { "main.tf": data(600_000) + later("") }, want: "1,200,000" },
+    {
+      name: "a block that waits for another",
+      files: { "main.tf": data(600_000) + later("input = terraform_data.a[0].id") },
+      want: "1,200,000",
+    },
+    {
+      name: "a module that waits for a block",
+      files: {
+        "main.tf": `${data(600_000)}module "m" {\nsource = "./a"\nfor_each = toset(["x", "y"])\nn = 300000\ndepends_on = [terraform_data.a]\n}`,
+        "a/main.tf": `variable "n" {}\n${data("var.n")}`,
+      },
+      want: "1,200,000",
+    },
     {
       name: "nested modules",
       files: { "main.tf": call("./a", 500), "a/main.tf": call("./b", 500), "a/b/main.tf": "" },

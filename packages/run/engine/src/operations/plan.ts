@@ -55,6 +55,7 @@ import { withReadLimitAdvice } from "../walk/plan/read-limit-advice.js";
 import { unmatchedPatterns } from "../walk/plan/unmatched-patterns.js";
 import { unknownReplacements } from "../walk/plan/unmatched-replacements.js";
 import { unmatchedRules } from "../walk/plan/unmatched-rules.js";
+import { withinInstanceLimit } from "../walk/plan/within-instance-limit.js";
 import { walk } from "../walk/walk.js";
 import { checkApplyOrder } from "./check-apply-order.js";
 import { addedMembers, addWaves, amendRefresh, amendResults, guardPlan, nameUnconfirmed } from "./plan-additions.js";
@@ -241,8 +242,9 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
       releasesProviders: request.mode !== "destroy" && request.inspect === undefined,
       limitsProviders: true,
       run,
-      execute: (vertex) =>
+      execute: withinInstanceLimit(graph, run, (vertex) =>
         skipsTriggers && vertex.kind === "trigger" ? nothingFound : planVertex(vertex, run, request.priorState.outputs),
+      ),
       record: (effect) => {
         planning.notes.record(effect);
         recordPlanEffect(effect, run);

@@ -11,9 +11,14 @@ type Block = RepetitionConfig & { readonly range: SourceRange };
 interface Tally extends Record<Counted, number> {
   /** A block that is expanded again counts once. */
   readonly byAddress: Map<string, number>;
+  isPastLimit: boolean;
 }
 
 const tallies = new WeakMap<Run, Tally>();
+
+export function tallyOf(run: Run): Tally {
+  return tallies.getOrInsertComputed(run, () => ({ resource: 0, module: 0, byAddress: new Map(), isPastLimit: false }));
+}
 
 /**
  * Count the instances of the block at `address` before they are created. False, with an error, if the walk would then
@@ -25,8 +30,7 @@ export function admitInstances(
   repetition: Repetition,
   diags: DiagnosticSink,
 ): boolean {
-  const tally = tallies.get(run) ?? { resource: 0, module: 0, byAddress: new Map<string, number>() };
-  tallies.set(run, tally);
+  const tally = tallyOf(run);
   const count = instanceCount(repetition);
   const total = tally[kind] + count - (tally.byAddress.get(address) ?? 0);
   const limit = kind === "module" ? limits.moduleInstances : limits.resourceInstances;
@@ -35,6 +39,7 @@ export function admitInstances(
     tally.byAddress.set(address, count);
     return true;
   }
+  tally.isPastLimit = true;
   const detail = `With ${address}, the configuration has at least ${formatCount(total)} ${kind} instances, and the limit is ${formatCount(limit)}. Check "count" and "for_each" here and in the calling modules, or split the configuration.`;
   diags.add(errorAt((block.count ?? block.forEach ?? block).range, "Too many instances", detail));
   return false;
