@@ -117,14 +117,17 @@ describe("nesting", () => {
   });
 });
 
-it("init refuses module calls that multiply past the limit", async () => {
-  const calls = (source: string) => ["a", "b"].map((name) => `module "${name}" { source = "${source}" }\n`).join("");
-  const modules = Array.from({ length: 25 }, (_, at) => [`m${at}/main.tf`, calls(`../m${at + 1}`)]);
-  const box = sandbox({ "main.tf": calls("./m0"), ...Object.fromEntries(modules), "m25/main.tf": "" });
-  const error = await errorOf(box, "init");
-  expect(error).toContain("more than the limit of 100,000 module calls");
-  expect(error.match(/Error:/g)).toHaveLength(1);
-});
+it.each(["init", "lint", "lint -all", "lint -recursive -fix"])(
+  "%s refuses calls that multiply past the limit",
+  async (line) => {
+    const calls = (source: string) => ["a", "b"].map((name) => `module "${name}" { source = "${source}" }\n`).join("");
+    const modules = Array.from({ length: 25 }, (_, at) => [`m${at}/main.tf`, calls(`../m${at + 1}`)]);
+    const box = sandbox({ "main.tf": calls("./m0"), ...Object.fromEntries(modules), "m25/main.tf": "" });
+    const error = await errorOf(box, ...line.split(" "));
+    expect(error).toContain("more than the limit of 100,000 module calls");
+    expect(error.match(/Error:/g)).toHaveLength(1);
+  },
+);
 
 describe("random lengths", () => {
   it("refuses each that is past the limit in the plan", async () => {

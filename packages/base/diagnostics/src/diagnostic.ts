@@ -126,6 +126,8 @@ export type DiagnosticExtra =
   | { readonly kind: "backendChanged" }
   /** The directory of a called module does not exist. */
   | { readonly kind: "missingModule" }
+  /** The module calls are past their limit. `largeModules` are the real paths of the modules that make many of them. */
+  | { readonly kind: "tooManyCalls"; readonly largeModules: readonly string[] }
   /** A required variable of the root module has no value. */
   | { readonly kind: "missingInput" }
   /** The value of a variable does not fit its type. `filename` is where the value is written. */

@@ -67,6 +67,7 @@ export async function lintPass(
     sources: new Map(),
     searches: new Map(),
     repositories: new Repositories(),
+    pastCallLimit: new Set(),
   };
   // All fixes come first, because a module's findings may depend on the files of others.
   const fixed = request.fix
@@ -136,6 +137,8 @@ interface Pass {
   readonly sources: Map<string, Uint8Array>;
   readonly searches: NonNullable<ChooseDialectOptions["searches"]>;
   readonly repositories: Repositories;
+  /** The real paths of the large modules that a module with too many calls leads to. Its error stands for them. */
+  readonly pastCallLimit: Set<string>;
   files: ConfigFiles;
 }
 
@@ -184,7 +187,8 @@ async function fixModules(directories: readonly string[], pass: Pass, disk: Conf
 
 /** A pin of a release that landform cannot act as is no obstacle here, and `.tofu` files are read unless asked not to. */
 async function open(directory: string, pass: Pass, onlyUnits?: readonly Environment[]) {
-  const { context, request, problems, files, sources, searches, repositories } = pass;
+  const { context, request, problems, files, sources, searches, repositories, pastCallLimit } = pass;
+  if (pastCallLimit.size > 0 && pastCallLimit.has((await files.realPath?.(directory)) ?? directory)) return undefined;
   const { value, diagnostics, sources: own, baselineFile } = await readLintSettings(directory, files);
   problems.addAll(diagnostics);
   for (const [name, source] of own) sources.set(name, source);
@@ -206,7 +210,15 @@ async function open(directory: string, pass: Pass, onlyUnits?: readonly Environm
   });
   const lintContext = { ...around, ...loaded };
   const settings = request.ignoresBaseline || request.updatesBaseline ? { ...value, accepted: undefined } : value;
-  return { settings, baselineFile, analyze, lintContext, module: await analyze(files) };
+  const module = await analyze(files);
+  for (const problem of module.diagnostics) {
+    if (problem.extra?.kind !== "tooManyCalls") continue;
+    problems.add(problem);
+    for (const [name, source] of module.sources) sources.set(name, source);
+    for (const each of problem.extra.largeModules) pastCallLimit.add(each);
+    return undefined;
+  }
+  return { settings, baselineFile, analyze, lintContext, module };
 }
 
 /**

@@ -18,6 +18,8 @@ export class CallLimit {
   readonly #files: ConfigFiles;
   readonly #context: DecodeContext;
   readonly #callsByPackage = new Map<string, Promise<number>>();
+  /** Of those that were counted ahead, the directories with many calls below them. */
+  readonly #largeModules = new Set<string>();
   #admitted = 0;
   #isExceeded = false;
 
@@ -33,7 +35,8 @@ export class CallLimit {
     if (Math.max(this.#admitted, ahead) <= limits.moduleCalls) return true;
     this.#isExceeded = true;
     const detail = `The configuration has more than the limit of ${formatCount(limits.moduleCalls)} module calls. A call counts once for each call of the module that it is in. Call nested modules less often, or split the configuration.`;
-    diags.add({ severity: "error", summary: "Too many module calls", detail, subject: call.range });
+    const extra = { kind: "tooManyCalls", largeModules: [...this.#largeModules] } as const;
+    diags.add({ severity: "error", summary: "Too many module calls", detail, subject: call.range, extra });
     return false;
   }
 
@@ -56,6 +59,7 @@ export class CallLimit {
       calls += 1 + (/^\.\.?\//.test(source) ? await this.#callsBelow(path.posix.join(directory, source), counted) : 0);
     }
     counted.set(identity, calls);
+    if (calls > manyCalls) this.#largeModules.add(identity);
     return calls;
   }
 }

@@ -179,6 +179,7 @@ class TreeLoader {
   readonly #options: LoadOptions;
   readonly #surroundings: StaticSurroundings;
   readonly #directories = new Map<string, Promise<LoadedFiles | undefined>>();
+  readonly #realPaths = new Map<string, Promise<string | undefined> | undefined>();
   readonly #downloadedFiles = new DownloadedFiles();
   readonly #callLimit: CallLimit;
   #rootRules: readonly LifecycleRuleConfig[] = [];
@@ -333,7 +334,9 @@ class TreeLoader {
   /** The same for all names of a directory. `init` records no directory where it found none; that is told later. */
   async identify(directory: string): Promise<string> {
     if (directory === "") return "";
-    return (await this.#options.files.realPath?.(directory)) ?? cleanPath(directory);
+    const realPath = this.#realPaths.get(directory) ?? this.#options.files.realPath?.(directory);
+    this.#realPaths.set(directory, realPath);
+    return (await realPath) ?? cleanPath(directory);
   }
 
   /** The directories around a called module. `undefined`, and reported, where calls would go on without end. */
