@@ -54,19 +54,32 @@ export const viewCases = {
   // All disks take their size from one variable. A tenth were resized by hand, each to another size.
   drift: {
     usual: 100,
-    files: (size) => ({
-      "package.json": JSON.stringify({ landform: { providers: { "example.com/local/box": "./box.ts" } } }),
-      "box.ts": boxProvider,
-      "main.tf": disksText(size),
-      "terraform.tfvars": "size = 100\n",
-    }),
+    files: (size) => ({ ...boxFiles(), "main.tf": disksText(size), "terraform.tfvars": "size = 100\n" }),
     steps: [...planOf({ resized: "" }), ...views("drift", ...reviews, "why box_disk.data saved", "uses var.size")],
+  },
+  // The same disks as instances of a for_each, whose size is a literal.
+  keys: {
+    usual: 100,
+    files: (size) => ({ ...boxFiles(), "main.tf": keyedDisksText(size) }),
+    steps: [...planOf({ resized: "" }), ...views("drift")],
   },
   // Each component gets another key.
   components: {
     usual: 80,
     files: (size) => ({ "sites.tf.ts": sitesProgram(size, "old") }),
     steps: [...planOf((size) => ({ "sites.tf.ts": sitesProgram(size, "new") })), ...views("moves", ...reviews)],
+  },
+  // Each component gets another key, which is also in its arguments.
+  crowd: {
+    usual: 80,
+    files: (size) => ({ "sites.tf.ts": sitesProgram(size, "old", "old") }),
+    steps: [...planOf((size) => ({ "sites.tf.ts": sitesProgram(size, "new", "new") })), ...views("moves")],
+  },
+  // All blocks, outputs and secrets of a state change, and so do the secrets in one map. No record has their marks.
+  versions: {
+    usual: 300,
+    files: (size) => ({ "main.tf": "", "old.json": stateJson(size, 1), "new.json": stateJson(size, 2) }),
+    steps: ["state diff old.json new.json"],
   },
   // Each root reads the one before it, and the first one changes.
   chain: {
@@ -151,12 +164,20 @@ const disk = defineResource({
 export default defineProvider({ name: "box", version: "0.1.0", resources: [disk] });
 `;
 
-const disksText = (size) => `terraform {
-  required_providers {
-    box = { source = "example.com/local/box" }
-  }
+const boxFiles = () => ({
+  "package.json": JSON.stringify({ landform: { providers: { "example.com/local/box": "./box.ts" } } }),
+  "box.ts": boxProvider,
+  "providers.tf": 'terraform {\n  required_providers {\n    box = { source = "example.com/local/box" }\n  }\n}\n',
+});
+
+const keyedDisksText = (size) => `resource "box_disk" "data" {
+  for_each = { ${times(size, (index) => `d${index} = ${index}, `)}}
+  number   = each.value
+  size     = 100
 }
-variable "size" {
+`;
+
+const disksText = (size) => `variable "size" {
   type = number
 }
 resource "box_disk" "data" {
@@ -166,13 +187,31 @@ resource "box_disk" "data" {
 }
 `;
 
-const sitesProgram = (size, prefix) => `import { component, resource } from "landform/config";
+const sitesProgram = (size, prefix, name = "site ") => `import { component, resource } from "landform/config";
 function site(index: number) {
-  const files = resource("terraform_data", "files", { input: "site " + index });
+  const files = resource("terraform_data", "files", { input: "${name}" + index });
   return { record: resource("terraform_data", "record", { input: files.id }) };
 }
 for (let index = 0; index < ${size}; index++) component("${prefix}" + index, () => site(index));
 `;
+
+function stateJson(size, serial) {
+  const indexes = Array.from({ length: size }, (_, index) => index);
+  const input = { type: "get_attr", value: "input" };
+  const resource = (name, value, secretPaths) => ({
+    mode: "managed",
+    type: "terraform_data",
+    name,
+    provider: 'provider["terraform.io/builtin/terraform"]',
+    instances: [{ schema_version: 0, attributes: { id: name, input: value }, sensitive_attributes: secretPaths }],
+  });
+  const map = Object.fromEntries(indexes.map((index) => [`k${index}`, `entry-${serial}-${index}`]));
+  const inMap = Object.keys(map).map((key) => [input, { type: "index", value: { value: key, type: "string" } }]);
+  const blocks = indexes.map((index) => resource(`r${index}`, `secret-${serial}-${index}`, [[input]]));
+  const outputs = Object.fromEntries(indexes.map((index) => [`o${index}`, { value: serial + index, type: "number" }]));
+  const resources = [...blocks, resource("map", map, inMap)];
+  return JSON.stringify({ version: 4, terraform_version: "1.11.0", serial, lineage: "bench", outputs, resources });
+}
 
 function linkText(index, first) {
   const read = `data "terraform_remote_state" "previous" {\n  backend = "local"\n  config  = { path = "../r${index - 1}/terraform.tfstate" }\n}\n`;

@@ -7,7 +7,7 @@ import { dependencyTest } from "../secrets/dependency-test.js";
 import { isPlainWord, secretFinder } from "../secrets/find-secrets.js";
 import { createSecretMasker } from "../secrets/secret-masker.js";
 import { type StateContents, type StateEntry, type StateObject, storedValue } from "./read-state.js";
-import { childrenOf, follow, isEmpty, type Part, type Steps, startsWith, textsIn } from "./value-parts.js";
+import { childAt, childrenOf, follow, isEmpty, type Part, type Steps, startsWithAny, textsIn } from "./value-parts.js";
 
 /** What the caller knows about secrets, beyond the versions. */
 export interface KnownSecrets {
@@ -39,6 +39,10 @@ export class HidingRules {
       (block) => (blocksOf(version).get(block) ?? []).flatMap(({ dependencies }) => dependencies),
       (block) => this.#isHolder(block, version),
     ),
+  );
+  /** The same for any of its blocks, since a state does not say which of them an output reads. */
+  readonly #spreadsAnywhere = memoize((version: StateContents) =>
+    blocksOf(version).keys().some(this.#spreads(version)),
   );
   /** For each version, whether a text holds a known value or that of a sensitive output. */
   readonly #isSecretIn = memoize((version: StateContents) => {
@@ -101,8 +105,8 @@ export class HidingRules {
   }
 
   #dependsOnHolder(entry: StateEntry, version: StateContents): boolean {
-    const sources = entry.kind === "output" ? [...blocksOf(version).keys()] : entry.dependencies;
-    return sources.some((block) => this.#spreads(version)(block));
+    if (entry.kind === "output") return this.#spreadsAnywhere(version);
+    return entry.dependencies.some((block) => this.#spreads(version)(block));
   }
 
   #isHolder(block: string, version: StateContents): boolean {
@@ -114,11 +118,11 @@ export class HidingRules {
   #holdsUnmarked(object: StateObject): boolean {
     const value = storedValue(object);
     if (object.kind === "data" && isRemoteState(blockOf(object)) && !this.#readsNoSecret(object)) return true;
-    const marked = object.sensitivePaths.map((path) => follow(value, path).steps);
+    const isMarked = markTest(object);
     return this.secretPaths(object.address).some((path) => {
       const part = follow(value, path);
       const isThere = part.steps.length === path.length && !isEmpty(part.value);
-      return isThere && !marked.some((each) => startsWith(path, each));
+      return isThere && !isMarked(path);
     });
   }
 
@@ -170,7 +174,7 @@ export class HidingRules {
 function partsAt(entry: StateEntry, paths: readonly Steps[]): readonly Part[] {
   const value = storedValue(entry);
   return paths
-    .filter(([name]) => name === undefined || childrenOf(value).some(([step]) => step === name))
+    .filter(([name]) => name === undefined || childAt(value, name) !== undefined)
     .map((steps) => follow(value, steps));
 }
 
@@ -214,11 +218,15 @@ function markedTexts(entry: StateEntry): readonly string[] {
 /** The marked texts that a resource also has in a place without a mark. A data source's schema says which results are secret. */
 function copiedTexts(entry: StateEntry): readonly string[] {
   if (entry.kind !== "managed") return [];
-  const isUnmarked = (place: Steps): boolean =>
-    !entry.sensitivePaths.some((path) => startsWith(place, follow(storedValue(entry), path).steps));
+  const isMarked = markTest(entry);
   return markedTexts(entry).filter((text) =>
-    placesOf(storedValue(entry), [], containsAny([text]), false).some(isUnmarked),
+    placesOf(storedValue(entry), [], containsAny([text]), false).some((place) => !isMarked(place)),
   );
+}
+
+/** A test for whether a place lies within one that `entry` marks. */
+function markTest(entry: StateEntry): (place: Steps) => boolean {
+  return startsWithAny(entry.sensitivePaths.map((path) => follow(storedValue(entry), path).steps));
 }
 
 /** Each secret counts only as a whole, because a marked document also has ordinary lines. */

@@ -15,8 +15,15 @@ export function childrenOf(value: unknown): readonly (readonly [string | number,
 
 /** The part at the end of `path`, or the last one that exists. */
 export function follow(value: unknown, path: Steps, steps: Steps = []): Part {
-  const child = childrenOf(value).find(([step]) => step === path[steps.length]);
-  return child === undefined ? { steps, value } : follow(child[1], path, [...steps, child[0]]);
+  const step = path[steps.length];
+  const child = step === undefined ? undefined : childAt(value, step);
+  return step === undefined || child === undefined ? { steps, value } : follow(child, path, [...steps, step]);
+}
+
+/** Undefined if `value` has no such member or element. */
+export function childAt(value: unknown, step: string | number): unknown {
+  if (Array.isArray(value)) return typeof step === "number" ? value[step] : undefined;
+  return isRecord(value) && typeof step === "string" && Object.hasOwn(value, step) ? value[step] : undefined;
 }
 
 /** The places that `names` lead to. `*` stands for any member, and the index of a list may be left out. */
@@ -42,8 +49,10 @@ export function isEmpty(value: unknown): boolean {
   return value === "" || (typeof value === "object" && childrenOf(value).length === 0);
 }
 
-export function startsWith(steps: Steps, start: Steps): boolean {
-  return start.every((step, index) => step === steps[index]);
+/** A test for whether a path starts with one of `starts`. Its time does not depend on their number. */
+export function startsWithAny(starts: readonly Steps[]): (steps: Steps) => boolean {
+  const ids = new Set(starts.map((start) => JSON.stringify(start)));
+  return (steps) => ids.has("[]") || steps.some((_, index) => ids.has(JSON.stringify(steps.slice(0, index + 1))));
 }
 
 /** As in `tags.Name` or `ingress[0].port`. */
