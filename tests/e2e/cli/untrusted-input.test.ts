@@ -42,6 +42,22 @@ describe("past a limit, with a small heap", { timeout: 120_000 }, () => {
   });
 
   it.each([
+    'split("", local.long)',
+    'replace(local.long, "", "123456789")',
+    "yamlencode([for _ in range(100) : local.long])",
+    `regexall("${"()".repeat(100)}", local.short)`,
+    'jsondecode("[${join("", [for _ in range(101) : replace(local.short, " ", "1,")])}1]")',
+  ])("%s", async (call) => {
+    const texts = 'long = format("%20000000s", "")\nshort = format("%100000s", "")';
+    const box = sandbox({ "main.tf": `locals {\n${texts}\nresult = ${call}\n}\n` });
+    const { code, stderr } = await box.run(plan, { env });
+    expect({ code, text: stderr.replaceAll("\n", " ") }).toEqual({
+      code: 1,
+      text: expect.stringContaining("too long"),
+    });
+  });
+
+  it.each([
     { file: "big.tf", mebibytes: 101, want: "File too large" },
     { file: "terraform.tfvars", mebibytes: 101, want: "File too large" },
     { file: "terraform.tfstate", mebibytes: 520, want: "State too large" },

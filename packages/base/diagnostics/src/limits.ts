@@ -11,6 +11,8 @@ export const limits = {
   valueElements: 10_000_000,
   /** Of one computed string, in UTF-16 units. */
   stringLength: 100 * mebibyte,
+  /** Of what `jsonencode`, `yamlencode` and `base64gunzip` return. It is about the longest string that Node can hold. */
+  encodedLength: 512 * mebibyte,
   sourceFileBytes: 100 * mebibyte,
   stateBytes: 500 * mebibyte,
   /** Of each entry in the ZIP file of a saved plan, unpacked. */

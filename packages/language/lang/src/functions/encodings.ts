@@ -2,6 +2,7 @@ import {
   argumentError,
   asString,
   type CtyFunction,
+  checkSize,
   dynamic,
   functionError,
   functionRefusal,
@@ -23,7 +24,7 @@ import {
   valueToJson,
   withMarks,
 } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { limits, quoted } from "@landform/diagnostics";
 import { languageHas } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
@@ -36,6 +37,7 @@ import { gzip, startsAsGzip } from "./encoding/deflate/gzip.js";
 import { decodeQuery, encodeQuery } from "./encoding/url.js";
 import type { FunctionContext } from "./function-context.js";
 import { redacted } from "./redact.js";
+import { checkJsonElements } from "./result-size.js";
 import { createTextCache } from "./text-cache.js";
 import { utf8Bytes, utf8Text } from "./utf8.js";
 
@@ -223,6 +225,7 @@ export function jsondecodeFunction(dialect: Dialect): CtyFunction {
     },
     call(args) {
       const text = asString(argument(args, 0));
+      checkJsonElements(text);
       const duplicates = languageHas(dialect, "duplicateJsonKeyErrors") ? "refuse" : "takeLast";
       const value = decodedJson(text, duplicates, () => impliedValueFromJson(text, duplicates));
       return value.kind === "jsonError" ? functionError(value.message) : value;
@@ -246,7 +249,8 @@ export const csvdecode = defineFunction({
   parameters: [{ ...anyString, description: "CSV text (RFC 4180)." }],
   returns: dynamic,
   call(args) {
-    const records = parseCsv(asString(argument(args, 0)));
+    const text = asString(argument(args, 0));
+    const records = parseCsv(text);
     const first = records.next().value;
     if (first === undefined) return functionError("missing header line");
     if (first.kind === "csvError") return functionError(`CSV parse error on line ${first.line}: ${first.message}`);
@@ -255,6 +259,7 @@ export const csvdecode = defineFunction({
     if (duplicate !== undefined) return functionError(`duplicate column name ${quoted(duplicate)}`);
     const type = objectOf(new Map(header.map((name) => [name, string])));
     const columns = [...type.attributes.keys()].map((name) => ({ name, position: header.indexOf(name) }));
+    checkCsvRows(text, header.length);
     const rows: Value[] = [];
     for (const record of records) {
       if (record.kind === "csvError") return functionError(`CSV parse error on line ${record.line}: ${record.message}`);
@@ -270,3 +275,13 @@ export const csvdecode = defineFunction({
     return listValue(type, rows);
   },
 });
+
+/** Check the size of the objects for the lines after the header. A line has at least one character for each of its `columns`. */
+function checkCsvRows(text: string, columns: number): void {
+  if (2 * text.length <= limits.valueElements) return;
+  let rows = -1;
+  for (const record of parseCsv(text)) {
+    if (record.kind === "csvError" || record.fields.length !== columns) return;
+    checkSize(++rows * (1 + columns));
+  }
+}

@@ -2,12 +2,12 @@ import {
   argumentError,
   asString,
   type CtyFunction,
+  checkSize,
   dynamic,
   dynamicUnknown,
   type FunctionError,
   functionError,
   isKnown,
-  joinWithinLimit,
   listOf,
   listValue,
   nullValue,
@@ -20,10 +20,12 @@ import {
   tupleValue,
   type Value,
 } from "@landform/cty";
+import { limits } from "@landform/diagnostics";
 import { languageHas } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { allMatches, compilePattern, firstMatch, type Pattern, type PatternMatch, replaceMatches } from "./pattern.js";
+import { checkReplacement } from "./result-size.js";
 import { createTextCache } from "./text-cache.js";
 import { withShortClassNames } from "./unicode-class-names.js";
 
@@ -82,11 +84,11 @@ export const regexall: CtyFunction = defineFunction({
     const pattern = compiledArgument(args);
     if (pattern === undefined || type.kind !== "list") return dynamicUnknown;
     const text = asString(argument(args, 1));
-    const matches = [...allMatches(pattern, text)];
-    return listValue(
-      type.element,
-      matches.map((match) => matchValue(pattern, text, match, type.element)),
-    );
+    // Groups of one name are one attribute.
+    const groups = type.element.kind === "object" ? type.element.attributes.size : pattern.groupNames.length;
+    checkMatches(pattern, text, groups);
+    const matches = Array.from(allMatches(pattern, text), (match) => matchValue(pattern, text, match, type.element));
+    return listValue(type.element, matches);
   },
 });
 
@@ -134,8 +136,15 @@ function isBetweenSlashes(text: string): boolean {
 
 /** The empty substring occurs before every character and at the end. */
 function replaceSubstring(text: string, wanted: string, replacement: string): string {
-  if (wanted !== "") return joinWithinLimit(text.split(wanted), replacement);
-  return joinWithinLimit(["", ...text, ""], replacement);
+  checkReplacement(text, wanted, replacement.length);
+  return (wanted === "" ? ["", ...text, ""] : text.split(wanted)).join(replacement);
+}
+
+/** Check the size of a list of all matches, each with the values of its `groups`. */
+function checkMatches(pattern: Pattern, text: string, groups: number): void {
+  if ((text.length + 1) * (1 + groups) <= limits.valueElements) return;
+  let matches = 0;
+  for (const _ of allMatches(pattern, text)) checkSize(++matches * (1 + groups));
 }
 
 function compiledArgument(args: readonly Value[]): Pattern | undefined {

@@ -5,7 +5,6 @@ import {
   bool,
   boolValue,
   type CtyFunction,
-  checkLength,
   compareStrings,
   falseValue,
   functionError,
@@ -28,6 +27,7 @@ import {
 import { argument, defineFunction } from "./define.js";
 import { toLower, toTitle, toUpper } from "./letter-case.js";
 import { isProblem, toInteger } from "./number-arguments.js";
+import { checkReplacement, checkSplit } from "./result-size.js";
 
 const strings = listOf(string);
 const anyString: Parameter = { name: "str", type: string, description: "The string to change." };
@@ -156,6 +156,7 @@ export const split = defineFunction({
   call(args) {
     const separator = asString(argument(args, 0));
     const str = asString(argument(args, 1));
+    checkSplit(str, separator);
     const parts = separator === "" ? [...str] : str.split(separator);
     return listValue(string, parts.map(stringValue));
   },
@@ -218,9 +219,8 @@ export const indent = defineFunction({
     if (isProblem(spaces)) return functionError(spaces.message);
     if (spaces < 0) return functionError("the number of spaces must not be negative");
     const str = asString(argument(args, 1));
-    const newlines = str.split("\n").length - 1;
-    checkLength(str.length + spaces * newlines);
-    return stringValue(str.replaceAll("\n", `\n${" ".repeat(newlines === 0 ? 0 : spaces)}`));
+    checkReplacement(str, "\n", spaces + 1);
+    return stringValue(str.replaceAll("\n", `\n${" ".repeat(str.includes("\n") ? spaces : 0)}`));
   },
 });
 

@@ -13,6 +13,7 @@ import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { readYaml } from "./encoding/yaml/read-yaml.js";
 import { writeYaml } from "./encoding/yaml/write-yaml.js";
+import { checkEncodedLength, textLengthOf } from "./result-size.js";
 import { createTextCache } from "./text-cache.js";
 
 const decoded = createTextCache<ReturnType<typeof readYaml>>();
@@ -43,6 +44,8 @@ export const yamlencode = defineFunction({
   returns: string,
   call(args) {
     const value = argument(args, 0);
-    return isWhollyKnown(value) ? stringValue(writeYaml(value)) : unknownValue(string);
+    if (!isWhollyKnown(value)) return unknownValue(string);
+    checkEncodedLength(textLengthOf(value));
+    return stringValue(writeYaml(value));
   },
 });

@@ -1,5 +1,6 @@
 // This entry has no worker threads, so it imports nothing from Node.
 import { Gunzip } from "fflate/browser";
+import { checkEncodedLength } from "../../result-size.js";
 import { gzipHeader, gzipTrailer } from "./gzip.js";
 
 /** fflate has room for 128 KiB of literals in each push, and drops the rest. A slice of this size holds fewer. */
@@ -12,7 +13,10 @@ interface Member {
   readonly end: number;
 }
 
-/** The content of a gzip file, which may have several members. Undefined if it is damaged or incomplete. */
+/**
+ * The content of a gzip file, which may have several members. Undefined if it is damaged or incomplete.
+ * Throws a `RangeError` as soon as the content is too long.
+ */
 export function gunzip(file: Uint8Array): Uint8Array | undefined {
   const members = readMembers(file);
   // fflate checks neither checksums nor lengths.
@@ -26,7 +30,12 @@ export function gunzip(file: Uint8Array): Uint8Array | undefined {
 function readMembers(file: Uint8Array): readonly Member[] {
   const members: Member[] = [];
   const chunks: Uint8Array[] = [];
-  const stream = new Gunzip((chunk) => chunks.push(chunk));
+  let length = 0;
+  const stream = new Gunzip((chunk) => {
+    length += chunk.length;
+    checkEncodedLength(length);
+    chunks.push(chunk);
+  });
   stream.onmember = (end) => members.push({ content: concatenate(chunks.splice(0)), end });
   try {
     for (let start = 0; start < file.length; start += sliceBytes) stream.push(file.subarray(start, start + sliceBytes));
@@ -35,6 +44,7 @@ function readMembers(file: Uint8Array): readonly Member[] {
   } catch {
     // The members then end before the file does.
   }
+  checkEncodedLength(length);
   return members;
 }
 
