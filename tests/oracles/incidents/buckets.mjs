@@ -1,5 +1,7 @@
 // Versioned buckets, with the access of a person who has their credentials. Each starter returns `block(name)`, `env`,
 // `close()`, and `get`, `put` and `remove` for the state of that name. `get` gives `{ id, text }`, or undefined.
+
+import path from "node:path";
 import {
   CreateBucketCommand,
   DeleteObjectCommand,
@@ -8,7 +10,6 @@ import {
   PutObjectCommand,
   S3Client,
 } from "@aws-sdk/client-s3";
-import path from "node:path";
 import { removeDirectory, temporaryDirectory } from "../../support/directories.mjs";
 import { startGcs } from "../../support/servers/gcs.mjs";
 import { isOnPath, startProgram } from "../../support/servers/loopback.mjs";
@@ -25,10 +26,24 @@ async function minio() {
   const url = `http://${address}`;
   const credentials = { accessKeyId: "tester", secretAccessKey: "tester-key" };
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = "true";
-  const client = new S3Client({ endpoint: url, region: "us-east-1", credentials, forcePathStyle: true, maxAttempts: 1 });
+  const client = new S3Client({
+    endpoint: url,
+    region: "us-east-1",
+    credentials,
+    forcePathStyle: true,
+    maxAttempts: 1,
+  });
   const Bucket = "states";
   const stop = await startProgram(
-    ["minio", "server", "--certs-dir", path.join(directory, "certs"), "--address", address, path.join(directory, "data")],
+    [
+      "minio",
+      "server",
+      "--certs-dir",
+      path.join(directory, "certs"),
+      "--address",
+      address,
+      path.join(directory, "data"),
+    ],
     () => client.send(new CreateBucketCommand({ Bucket })),
     {
       MINIO_ROOT_USER: credentials.accessKeyId,

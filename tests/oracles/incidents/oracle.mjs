@@ -31,6 +31,8 @@ for (const name of options.bucket) {
   } finally {
     await bucket.close();
   }
-  console.log(`${name}: ${total.failed} incidents disagree. ${total.entries} entries, ${total.unnamed} without an author`);
+  console.log(
+    `${name}: ${total.failed} incidents disagree. ${total.entries} entries, ${total.unnamed} without an author`,
+  );
   if (total.failed > 0) process.exitCode = 1;
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
@@ -119,6 +119,14 @@ it("asks before it forgets what the last version of a deleted state has", async 
   await expect(project.state.restore("first.json")).rejects.toThrow(address("b"));
   await project.state.restore(JSON.parse(readFileSync("app/terraform.tfstate.backup", "utf8")).serial);
   expect(await project.state.list()).toEqual([address("a"), address("b")]);
+});
+
+it("asks nothing if a backup is newer than what is kept of a deleted state", async () => {
+  const project = await opened();
+  for (const names of [["a"], ["b"]]) await project.apply({ variables: { names } });
+  renameSync("app/terraform.tfstate", "app/latest.json");
+  await project.state.restore("latest.json");
+  expect(await project.state.list()).toEqual([address("b")]);
 });
 
 it.each([

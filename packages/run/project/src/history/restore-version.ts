@@ -98,8 +98,10 @@ async function findToRestore(reader: VersionReader, name: string): Promise<ReadV
 async function lastKnownState(session: StateSession, restored: StateFile): Promise<State> {
   const counts = ({ state, lineage }: StateFile): boolean => lineage === restored.lineage || !isEmptyState(state);
   const { latest, history, manager } = session;
-  if (latest === undefined || counts(latest)) return session.latestState;
-  return ((await findLastReadable(history, manager, counts))?.file ?? latest).state;
+  if (latest === undefined || (manager.exists && counts(latest))) return session.latestState;
+  const last = counts(latest) ? latest : ((await findLastReadable(history, manager, counts))?.file ?? latest);
+  // A backup may be newer than all that is kept, and then knows better which objects are gone.
+  return (last.lineage === restored.lineage && last.serial < restored.serial ? restored : last).state;
 }
 
 /** If the state is missing or damaged, all is added, and what only its last readable version has is removed. */
