@@ -1,6 +1,5 @@
 // @module-tag long
-import { existsSync } from "node:fs";
-import path from "node:path";
+import { readdirSync } from "node:fs";
 import { dialects } from "@landform/dialect";
 import { openProject } from "@landform/project";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -41,7 +40,7 @@ async function applied(start) {
   }
   const serialOf = (text) => JSON.parse(text).serial;
   const serial = async () => serialOf((await run("state pull")).stdout);
-  const hasCopies = () => existsSync(path.join(home, "landform"));
+  const hasCopies = () => readdirSync(home, { recursive: true }).some((name) => name.includes(".copy-"));
   return { server, box, run, store, pulls, serials: pulls.map(serialOf), serial, hasCopies };
 }
 
@@ -66,6 +65,7 @@ describe.each([
     // The kept versions have higher serials than a state that is put back by hand.
     await store(pulls[0]);
     await run(`state recover -restore=${serials[1]}`);
+    expect(hasCopies()).toBe(false);
     expect(await serial()).toBe(serials[1] + 2);
 
     box.write({ "wrong.json": pulls[0].replace('"db"', '"theirs"') });
@@ -73,7 +73,6 @@ describe.each([
     expect((await run("state recover")).all).toContain("before state push");
     await run(undo);
     await run("plan -detailed-exitcode");
-    expect(hasCopies()).toBe(false);
   });
 });
 
@@ -89,6 +88,16 @@ it("restores a state that is at odds with its digest, or deleted beside it", asy
   server.objects.clear();
   await run(`state recover -auto-approve -restore=${serials[1]}`);
   expect(JSON.parse((await run("state pull")).stdout).resources).toEqual(JSON.parse(pulls[1]).resources);
+});
+
+it("restores a state that is at odds with the MD5 in its metadata", async () => {
+  const { server, run, serials } = await applied(buckets.cos);
+  const [key] = [...server.objects.keys()].filter((each) => each.endsWith(".tfstate"));
+  const object = server.objects.get(key);
+  server.objects.set(key, { ...object, body: object.body.subarray(0, 100) });
+  expect((await run("plan", 1)).all).toContain("state recover -restore=VERSION");
+  await run(`state recover -auto-approve -restore=${serials[1]}`);
+  await run("plan -detailed-exitcode");
 });
 
 it("hides what the newest readable version marks", async () => {

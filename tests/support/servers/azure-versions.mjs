@@ -26,7 +26,8 @@ export async function startAzureVersions(port, { cert, key }, pageSize) {
     if (method === "PUT" && answer.statusCode < 300) record(kept, { name, query, headers, body }, answer.headers);
     const own = method === "GET" && answer.statusCode !== 403 && read(kept, { name, query, headers }, pageSize);
     const [status, content, more] = own || usual;
-    response.writeHead(status, more).end(content);
+    const current = !own && status === 200 && kept.findLast((each) => each.name === name && each.VersionId);
+    response.writeHead(status, { ...more, ...(current && { "x-ms-version-id": current.VersionId }) }).end(content);
   });
   return { port: await listen(server), close: () => server.close().closeAllConnections() };
 }

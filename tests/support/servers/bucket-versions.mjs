@@ -21,6 +21,12 @@ export class BucketVersions {
     );
   }
 
+  /** The header `name` with the ID of the current version, if that has one. */
+  idHeader(key, name) {
+    const id = this.#kept.find((each) => each.key === key)?.id;
+    return id === undefined ? {} : { [name]: id };
+  }
+
   /** By key, and then newest first. */
   list(prefix) {
     const found = this.#kept.filter(({ key }) => key.startsWith(prefix));

@@ -136,7 +136,9 @@ function answerObject({ method, path, query, headers, body }, { objects, version
     return [200, "", sums];
   }
   const found = query.has("versionId") ? versions.find(key, query.get("versionId")) : objects.get(key);
-  if (method !== "DELETE") return found ? download(found, headers.range) : storageError(404, "NoSuchKey");
+  const named = !query.has("versionId") && versions.idHeader(key, "x-cos-version-id");
+  const object = found && { ...found, headers: { ...found.headers, ...named } };
+  if (method !== "DELETE") return object ? download(object, headers.range) : storageError(404, "NoSuchKey");
   objects.delete(key);
   versions.add(key);
   return [204];

@@ -116,7 +116,8 @@ function access(objects, versions, { method, name, query, headers, body }) {
     if (key !== found.customerKey) return problem(400, "InvalidParameter", "The object has another key.");
     const [status, part, own] = download(found, headers.range);
     const whole = status === 200 && { "content-md5": digest("md5", found.body) };
-    return { status, body: part, headers: { ...own, etag: found.etag, ...whole } };
+    const named = !query.has("versionId") && versions.idHeader(name, "version-id");
+    return { status, body: part, headers: { ...own, etag: found.etag, ...whole, ...named } };
   }
   const md5 = digest("md5", body);
   if ((headers["content-md5"] ?? md5) !== md5) return problem(400, "UnmatchedContentMD5");

@@ -123,7 +123,8 @@ function answerObject({ method, url, headers, body }, key, { objects, versions }
     versions.add(key);
     return [204];
   }
-  if (method !== "PUT") return objects.has(key) ? [200, objects.get(key)] : storageError(404, "NoSuchKey");
+  const named = versions.idHeader(key, "x-oss-version-id");
+  if (method !== "PUT") return objects.has(key) ? [200, objects.get(key), named] : storageError(404, "NoSuchKey");
   const digest = createHash("md5").update(body).digest("base64");
   if ((headers["content-md5"] ?? digest) !== digest) return storageError(400, "InvalidDigest");
   objects.set(key, body);

@@ -127,9 +127,9 @@ export class StateManager {
     return { value: value?.file, diagnostics };
   }
 
-  /** A snapshot that was stored, encrypted as the next one will be. The value is undefined if there is none, and after an error. */
-  async encodeStored(file = this.#stored): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    const encoded = file && (await this.#encrypt(file));
+  /** The stored snapshot, encrypted as the next one will be. The value is undefined if there is none, and after an error. */
+  async encodeStored(): Promise<WithDiagnostics<Uint8Array | undefined>> {
+    const encoded = this.#stored && (await this.#encrypt(this.#stored));
     if (encoded && isEncryptionProblem(encoded)) return { value: undefined, diagnostics: encryptionErrors(encoded) };
     return { value: encoded, diagnostics: [] };
   }

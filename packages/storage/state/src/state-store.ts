@@ -20,7 +20,7 @@ export interface StateStore {
   readonly versions?: StateVersions;
   /** Only in stores whose backend can keep earlier versions. Unlike `versions`, no run relies on it. */
   readonly history?: StateHistory | undefined;
-  /** The ID in `history` of the snapshot that was last read or written, if the service has said it. */
+  /** The ID in `history` of the snapshot that was last read, if the service has said it. */
   readonly versionId?: (() => string | undefined) | undefined;
   /** Where a run notes who it is: in `SnapshotDetails.note`, or in its lock's `Info`. Other stores get no note. */
   readonly notePlace?: "metadata" | "lock" | undefined;

@@ -6,18 +6,28 @@ import type { History } from "./local-history.js";
 /** A bucket's version that holds what a session is about to replace. */
 export interface KeptVersion {
   readonly id: string;
-  /** Ask again after the write: a bucket whose versioning has been turned off still lists its current object. */
+  /**
+   * Whether these credentials can read it, as a restore would. Only an answer after the write is final, because a bucket
+   * without versioning may name its current object too.
+   */
   isKept(): Promise<boolean>;
 }
 
-/** Undefined unless these credentials can read that version, because they are the ones that would restore it. */
-export async function findKeptVersion(store: StateStore, manager: StateManager): Promise<KeptVersion | undefined> {
-  const { history } = store;
+/** The version that the manager has read, by the ID that came with it. That takes no request. */
+export function versionOfRead(store: StateStore, manager: StateManager): KeptVersion | undefined {
+  return manager.written === undefined ? keptVersion(store.versionId?.(), store, manager) : undefined;
+}
+
+/** The stored version according to a listing, which fails if the bucket keeps no versions. */
+export async function versionInListing(store: StateStore, manager: StateManager): Promise<KeptVersion | undefined> {
+  const { history, versions } = store;
+  return history && versions === undefined ? keptVersion(await newestId(history), store, manager) : undefined;
+}
+
+function keptVersion(id: string | undefined, { history }: StateStore, manager: StateManager): KeptVersion | undefined {
   const { damage, storedSerial } = manager;
-  if (history === undefined) return undefined;
-  const id = store.versionId ? store.versionId() : await newestId(history);
   // A write replaces the version "null" while versioning is suspended.
-  if (id === undefined || id === "null") return undefined;
+  if (history === undefined || !id || id === "null") return undefined;
   const isKept = async (): Promise<boolean> => {
     if (damage === undefined) {
       const serial = await history.serialOf(id);
@@ -26,7 +36,7 @@ export async function findKeptVersion(store: StateStore, manager: StateManager):
     const read = await history.read(id);
     return read.kind === "done" && read.value !== undefined && Buffer.compare(read.value, damage.bytes) === 0;
   };
-  return (await isKept()) ? { id, isKept } : undefined;
+  return { id, isKept };
 }
 
 async function newestId(history: History): Promise<string | undefined> {

@@ -4,14 +4,7 @@ import { newLockInfo } from "@landform/backends";
 import { type Diagnostic, fileProblem, hasErrors, once } from "@landform/diagnostics";
 import { commandOf, shellWord } from "@landform/dialect";
 import type { Encryption } from "@landform/encryption";
-import {
-  contentDigest,
-  type State,
-  type StateFile,
-  type StateManager,
-  type StoreResult,
-  statesEqual,
-} from "@landform/state";
+import { contentDigest, type State, type StateManager, type StoreResult, statesEqual } from "@landform/state";
 import { isReadOnlyMode, replaceFile } from "@landform/system";
 import type { Project } from "../project.js";
 import { type CopyFiles, copyFiles } from "./copy-files.js";
@@ -38,7 +31,7 @@ import {
   predecessorOf,
   surplusCopies,
 } from "./copy-retention.js";
-import { editedVersions, findKeptVersion, type KeptVersion } from "./kept-version.js";
+import { editedVersions, type KeptVersion, versionInListing, versionOfRead } from "./kept-version.js";
 import { deleteExpiredCopies, deleteMachineCopies, lineageOfCopies } from "./machine-copies.js";
 import type { OpenedStore, StoreOptions } from "./open-store.js";
 import type { RecoverySettings } from "./recovery-settings.js";
@@ -57,8 +50,6 @@ interface CopyParts extends OpenedStore {
   readonly encryption: Encryption;
 }
 
-type KeepCopy = () => Promise<readonly Diagnostic[]>;
-
 /** Keeps the state that a session is about to replace, so that a mistake can be undone. */
 export class SessionCopies {
   readonly #parts: CopyParts;
@@ -66,8 +57,8 @@ export class SessionCopies {
   /** A state's copies depend on its lineage, so this changes when the state is read or replaced. */
   #places = new CopyPlaces(undefined, undefined);
   #files: CopyFiles | undefined;
-  /** The version that stands in for a copy, until `confirm`. */
-  #unconfirmed: { readonly version: KeptVersion; readonly keepCopy: KeepCopy } | undefined;
+  /** What is left to do once the state is written. */
+  #confirm: (() => Promise<readonly Diagnostic[]>) | undefined;
   /** The side objects that the session has listed at its start. */
   #sideObjects: StoreResult<readonly string[]> | undefined;
   #undoCommand: string | undefined;
@@ -146,20 +137,23 @@ export class SessionCopies {
     if (stored === undefined) return [];
     if (this.#parts.settings.stateCopies === "off") return this.#keepNone();
     if (!this.#wantsCopies || (stored.lineage === lineage && statesEqual(stored.state, next))) return [];
-    const keepCopy = () => this.#keepCopy(stored, next, operation);
-    const version = await this.#findVersion(keepCopy);
-    if (version === undefined) return keepCopy();
-    this.#undoCommand = this.restoreCommand(version);
+    const kept = await this.#store(stored.state, next, operation);
+    const version = await this.#versionBeside(kept);
+    if (version === undefined) return this.#offer(kept, operation);
+    this.#confirm = async () => {
+      if (this.#manager.stored === stored || !(await version.isKept())) return this.#offer(kept, operation);
+      const copies = this.#own === undefined ? [] : [this.#own.copy];
+      [this.#undoCommand, this.#own] = [this.restoreCommand(version.id), undefined];
+      return this.#delete(copies);
+    };
     return [];
   }
 
-  /** Call after the write, and before `undoCommand`. Writes a copy after all if the bucket has not kept its version. */
+  /** Call after the write, and before `undoCommand`. If a bucket has kept the previous version, that replaces the copy. */
   async confirm(): Promise<readonly Diagnostic[]> {
-    const unconfirmed = this.#unconfirmed;
-    this.#unconfirmed = undefined;
-    if (unconfirmed === undefined || (await unconfirmed.version.isKept())) return [];
-    this.#undoCommand = undefined;
-    return (await unconfirmed.keepCopy()).map((problem) => ({ ...problem, severity: "warning" }));
+    const confirm = this.#confirm;
+    this.#confirm = undefined;
+    return (await confirm?.()) ?? [];
   }
 
   /** Delete the copies with these IDs, or all, without reading them. Returns their IDs. An unknown ID is a failure. */
@@ -249,16 +243,15 @@ export class SessionCopies {
     return store.versions !== undefined || store.sideObjects?.endWithState !== true;
   }
 
-  /** The ID of a bucket's version that makes a copy needless. */
-  async #findVersion(keepCopy: KeepCopy): Promise<string | undefined> {
+  /** Versions are listed only if there is no other undo, because Terraform makes no such request. */
+  async #versionBeside(copy: StoreResult<string>): Promise<KeptVersion | undefined> {
     const { store } = this.#parts;
-    const version = store.versions === undefined ? await findKeptVersion(store, this.#manager) : undefined;
-    this.#unconfirmed = version && { version, keepCopy };
-    return version?.id;
+    const read = versionOfRead(store, this.#manager);
+    return read ?? (copy.kind === "done" ? undefined : versionInListing(store, this.#manager));
   }
 
-  async #keepCopy(previous: StateFile, next: State, operation: string): Promise<readonly Diagnostic[]> {
-    const kept = await this.#store(previous, next, operation);
+  /** Make `kept` the undo, or warn that there is none. */
+  async #offer(kept: StoreResult<string>, operation: string): Promise<readonly Diagnostic[]> {
     if (kept.kind === "done") {
       this.#undoCommand = this.restoreCommand(kept.value);
       return this.#own === undefined ? [] : this.#prune(surplusCopies([this.#own.copy, ...this.#existing]));
@@ -285,20 +278,27 @@ export class SessionCopies {
       if (written.kind !== "done") return [damageNotKept(written.message)];
       return [damageKept(`in ${this.#files?.pathOf(nameOf(written.value.copy, 0))}`, true)];
     };
-    const version = store.versions?.lastRead() ?? (await this.#findVersion(keepCopy));
-    return version === undefined ? keepCopy() : [damageKept(`as the version ${version}`)];
+    const onServer = store.versions?.lastRead();
+    if (onServer !== undefined) return [damageKept(`as the version ${onServer}`)];
+    const version = await versionInListing(store, this.#manager);
+    if (version === undefined || !(await version.isKept())) return keepCopy();
+    this.#confirm = async () => {
+      const kept = (await version.isKept()) ? [damageKept(`as the version ${version.id}`)] : await keepCopy();
+      return kept.map((each) => ({ ...each, severity: "warning" }));
+    };
+    return [];
   }
 
   /** Returns the ID of the copy. */
-  async #store(previous: StateFile, next: State, operation: string): Promise<StoreResult<string>> {
+  async #store(previous: State, next: State, operation: string): Promise<StoreResult<string>> {
     const { store } = this.#parts;
     // Reading again finds the version that a recovery in this session has written.
     if (store.versions !== undefined && this.#manager.written !== undefined) await store.read();
     const version = store.versions?.lastRead();
     if (version !== undefined) return { kind: "done", value: version };
     if (store.versions !== undefined) return { kind: "failed", message: "the server names no version" };
-    const { value: snapshot } = await this.#manager.encodeStored(previous);
-    const facts = { operation, before: contentDigest(previous.state), after: contentDigest(next) };
+    const { value: snapshot } = await this.#manager.encodeStored();
+    const facts = { operation, before: contentDigest(previous), after: contentDigest(next) };
     const written = await this.#write(snapshot, facts);
     if (written.kind !== "done") return written;
     this.#own = written.value;

@@ -72,6 +72,7 @@ export class BlobContainer {
     return mapResult(result, (answer) => ({
       data: answer.status === 404 ? undefined : answer.body,
       version: etagOf(answer),
+      versionId: answer.headers.get("x-ms-version-id"),
     }));
   }
 

@@ -12,4 +12,7 @@ it.each([
   const get = async (key) => ({ kind: "ok", value: keys[key] && { bytes: Buffer.from(keys[key]), modifyIndex: 1 } });
   const { value, diagnostics } = await new ConsulStateStore({ get }, "s", {}).read();
   expect([value?.toString(), diagnostics.length]).toEqual([want, want === undefined ? 1 : 0]);
+  const accepted = await new ConsulStateStore({ get }, "s", {}).read({ acceptsDamage: true });
+  expect(accepted.value.toString()).toBe(Object.values(chunks).join(""));
+  expect(accepted.diagnostics.map(({ extra }) => extra.kind)).toEqual(want === undefined ? ["damagedState"] : []);
 });

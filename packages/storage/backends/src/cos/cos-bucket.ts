@@ -2,7 +2,7 @@ import { type HttpProblem, isSignInProblem, rootNameOf, textsOf } from "@landfor
 import { noteMetadataName, type StoreResult } from "@landform/state";
 import { type RestAnswer, RestClient, type Send } from "../object-storage/rest-client.js";
 import { type GetFromBucket, xmlVersions } from "../object-storage/rest-versions.js";
-import { allPages, done, failed, withoutValue } from "../object-storage/storage.js";
+import { allPages, done, failed, type StoredSnapshot, withoutValue } from "../object-storage/storage.js";
 import type { VersionedObject } from "../object-storage/versioned-bucket.js";
 import type { Connection } from "./cloud-api.js";
 import { escapeText, formatFields, hash, signForStorage } from "./signatures.js";
@@ -40,16 +40,23 @@ export class CosBucket {
   }
 
   /** The value is undefined if there is no such object. */
-  async get(key: string): Promise<StoreResult<Buffer | undefined>> {
+  async get(key: string): Promise<StoreResult<Uint8Array | undefined>> {
+    const result = await this.download(key);
+    if (result.kind !== "done") return result;
+    return result.value.damage === undefined ? done(result.value.data) : failed(result.value.damage);
+  }
+
+  /** Like `get`, but a wrong MD5 is no failure. */
+  async download(key: string): Promise<StoreResult<Omit<StoredSnapshot, "version">>> {
     const result = await this.#call({ method: "GET", key }, [404]);
     if (result.kind !== "done") return result;
     const { status, headers, body } = result.value;
-    if (status === 404) return done(undefined);
+    if (status === 404) return done({ data: undefined });
+    const found = { data: body, versionId: headers.get("x-cos-version-id") };
     const digest = headers.get(digestHeader);
-    if (digest === undefined || digest === hash("md5", body)) return done(body);
-    return failed(
-      `${this.location(key)} does not have the MD5 in its ${digestHeader}. If it was edited on purpose, correct that header.`,
-    );
+    if (digest === undefined || digest === hash("md5", body)) return done(found);
+    const damage = `${this.location(key)} does not have the MD5 in its ${digestHeader}. If it was edited on purpose, correct that header.`;
+    return done({ ...found, damage });
   }
 
   async put(

@@ -1,10 +1,17 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import type { SideObjects, SnapshotDetails, StateHistory, StateLocking, StateStore } from "@landform/state";
+import type {
+  ReadOptions,
+  SideObjects,
+  SnapshotDetails,
+  StateHistory,
+  StateLocking,
+  StateStore,
+} from "@landform/state";
 import { bucketHistory } from "../history/bucket-history.js";
 import { putWithNote } from "../object-storage/put-with-note.js";
 import { inTurn, mapResult } from "../object-storage/storage.js";
 import { OptionalNotes } from "../optional-notes.js";
-import { loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
+import { damagedRead, loadingProblem, problem, savingProblem, sideObjectsRemain } from "../remote-problems.js";
 import type { Connection } from "./cloud-api.js";
 import { CosBucket } from "./cos-bucket.js";
 import { CosLocking } from "./cos-locking.js";
@@ -28,6 +35,7 @@ export class CosStateStore implements StateStore {
   readonly #bucket: CosBucket;
   readonly #key: string;
   readonly #acl: string;
+  #versionId: string | undefined;
 
   constructor(connection: Connection, key: string) {
     const { acl } = connection.settings;
@@ -42,10 +50,17 @@ export class CosStateStore implements StateStore {
     this.history = bucketHistory({ location: bucket.location(key), state, lock, cures });
   }
 
-  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    const result = await this.#bucket.get(this.#key);
+  versionId(): string | undefined {
+    return this.#versionId;
+  }
+
+  async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
+    const result = await this.#bucket.download(this.#key);
     if (result.kind !== "done") return { value: undefined, diagnostics: [loadingProblem(result.message)] };
-    return { value: result.value?.length ? result.value : undefined, diagnostics: [] };
+    const { data, versionId, damage } = result.value;
+    this.#versionId = versionId;
+    if (damage !== undefined) return damagedRead(data, damage, options);
+    return { value: data?.length ? data : undefined, diagnostics: [] };
   }
 
   async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {

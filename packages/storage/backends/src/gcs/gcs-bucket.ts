@@ -73,7 +73,7 @@ export class GcsBucket {
     const { status, headers, body } = result.value;
     if (status === 404) return done({ data: undefined, version: absent });
     const version = headers.get("x-goog-generation");
-    return version ? done({ data: body, version }) : this.#noGeneration(name);
+    return version ? done({ data: body, version, versionId: version }) : this.#noGeneration(name);
   }
 
   /** Returns the new generation. */

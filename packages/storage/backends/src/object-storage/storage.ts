@@ -42,6 +42,8 @@ export interface StoredSnapshot {
   readonly data: Uint8Array | undefined;
   /** A generation, ETag or resource version. */
   readonly version: string;
+  /** Its ID in the history, if the service says it. */
+  readonly versionId?: string | undefined;
   /** Why `data` cannot be unpacked. It is then as stored. */
   readonly damage?: string;
 }

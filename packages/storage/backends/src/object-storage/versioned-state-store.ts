@@ -27,6 +27,7 @@ export class VersionedStateStore implements StateStore {
   readonly #notes = new OptionalNotes();
   /** Undefined before the first read or write. */
   #version: string | undefined;
+  #versionId: string | undefined;
 
   constructor({ state, locking, sideObjects, history, notePlace }: WorkspaceStorage) {
     this.#object = state;
@@ -36,10 +37,15 @@ export class VersionedStateStore implements StateStore {
     this.notePlace = notePlace;
   }
 
+  versionId(): string | undefined {
+    return this.#versionId;
+  }
+
   async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const result = await this.#object.read();
     if (result.kind !== "done") return { value: undefined, diagnostics: [loadingProblem(result.message)] };
-    const { data, version, damage } = result.value;
+    const { data, version, versionId, damage } = result.value;
+    this.#versionId = versionId;
     if (damage === undefined || options?.acceptsDamage === true) this.#confirm(data, version);
     if (damage !== undefined) return damagedRead(data, damage, options);
     return { value: data?.length ? data : undefined, diagnostics: [] };

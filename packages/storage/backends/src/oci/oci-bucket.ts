@@ -56,7 +56,8 @@ export class OciBucket {
     if (result.kind !== "done") return result;
     const answer = result.value;
     if (answer.status === 404) return done({ data: undefined, version: absent });
-    return mapResult(this.#etagOf(answer, name), (version) => ({ data: answer.body, version }));
+    const versionId = answer.headers.get("version-id");
+    return mapResult(this.#etagOf(answer, name), (version) => ({ data: answer.body, version, versionId }));
   }
 
   /** Returns the new ETag. Status 409 means that another write of the object was under way. */

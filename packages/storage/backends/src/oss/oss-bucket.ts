@@ -4,7 +4,7 @@ import { rootNameOf, textsOf } from "@landform/http";
 import { noteMetadataName, type StoreResult } from "@landform/state";
 import type { RestAnswer } from "../object-storage/rest-client.js";
 import { type GetFromBucket, xmlVersions } from "../object-storage/rest-versions.js";
-import { allPages, done, failed, mapResult, withoutValue } from "../object-storage/storage.js";
+import { allPages, done, failed, mapResult, type StoredSnapshot, withoutValue } from "../object-storage/storage.js";
 import type { VersionedObject } from "../object-storage/versioned-bucket.js";
 import { escapePath, type StorageRequest, signForStorage, storageQuery } from "./signatures.js";
 import { type Connection, type SignedCall, signedClient, type WriteGuard } from "./signed-client.js";
@@ -42,9 +42,11 @@ export class OssBucket {
   }
 
   /** The value is undefined if there is no such object. */
-  async get(key: string): Promise<StoreResult<Buffer | undefined>> {
+  async get(key: string): Promise<StoreResult<Omit<StoredSnapshot, "version">>> {
     const result = await this.#call(key, { method: "GET" }, { expected: [404] });
-    return mapResult(result, ({ status, body }) => (status === 404 ? undefined : body));
+    return mapResult(result, ({ status, headers, body }) =>
+      status === 404 ? { data: undefined } : { data: body, versionId: headers.get("x-oss-version-id") },
+    );
   }
 
   async put(key: string, body: Uint8Array, guard: WriteGuard, note?: string): Promise<StoreResult<void>> {

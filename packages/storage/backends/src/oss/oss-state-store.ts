@@ -40,6 +40,7 @@ export class OssStateStore implements StateStore {
   readonly #table: LockTable | undefined;
   readonly #digestRow: string;
   readonly #log: Log;
+  #versionId: string | undefined;
 
   constructor(bucket: OssBucket, key: string, table: LockTable | undefined, log: Log) {
     this.#bucket = bucket;
@@ -51,6 +52,10 @@ export class OssStateStore implements StateStore {
     if (table !== undefined) this.locking = ossLocking(table, bucket.pathOf(key));
   }
 
+  versionId(): string | undefined {
+    return this.#versionId;
+  }
+
   async read(options?: ReadOptions): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const mayRetry = digestWait(options);
     for (;;) {
@@ -58,7 +63,9 @@ export class OssStateStore implements StateStore {
       if (object.kind !== "done") return unreadable(object.message);
       const expected = await this.#storedDigest();
       if (expected.kind !== "done") return unreadable(expected.message);
-      const value = object.value?.length ? object.value : undefined;
+      const { data, versionId } = object.value;
+      this.#versionId = versionId;
+      const value = data?.length ? data : undefined;
       const found = value && digestOf(value);
       if (expected.value === undefined || expected.value === found) return { value, diagnostics: [] };
       if (!(await mayRetry())) return damagedRead(value, this.#describeMismatch(found), options);

@@ -113,11 +113,7 @@ export class S3Bucket {
     return isAwsProblem(answer) ? undefined : answer.ETag;
   }
 
-  async put(
-    key: string,
-    body: Uint8Array,
-    options: PutOptions,
-  ): Promise<Pick<S3Object, "etag" | "versionId"> | AwsProblem> {
+  async put(key: string, body: Uint8Array, options: PutOptions): Promise<Pick<S3Object, "etag"> | AwsProblem> {
     const { acl, checksum } = this.#settings;
     const digest = () => createHash(checksum).update(body).digest("base64");
     const command = new PutObjectCommand({
@@ -136,7 +132,7 @@ export class S3Bucket {
     const answer = await this.#call("S3: PutObject", async (isRepeated) =>
       isRepeated && (await options.mayRepeat?.()) === false ? overtaken : this.#client.send(command),
     );
-    return isAwsProblem(answer) ? answer : { etag: answer.ETag, versionId: answer.VersionId };
+    return isAwsProblem(answer) ? answer : { etag: answer.ETag };
   }
 
   /** With `etag`, only that version of the object is deleted. */

@@ -23,9 +23,9 @@ export class StateObject {
     this.#key = key;
   }
 
-  /** Of the version that was last read or written. The version "null" does not count, because a write may replace it. */
+  /** Of the version that was last read. */
   get versionId(): string | undefined {
-    return this.#versionId === "null" ? undefined : this.#versionId;
+    return this.#versionId;
   }
 
   async read(): Promise<S3Object | AwsProblem | undefined> {
@@ -50,7 +50,6 @@ export class StateObject {
       if (isAwsProblem(answer)) return answer;
       this.#own.confirm(snapshot);
       this.#condition = conditionFor(answer);
-      this.#versionId = answer.versionId;
       return undefined;
     };
     if (isForced || this.#own.isEmpty) return put();
