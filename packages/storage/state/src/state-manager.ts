@@ -29,6 +29,8 @@ interface PersistOptions {
   readonly raisesSerial?: boolean;
   /** The lowest serial for a state that has changed since it was read. */
   readonly minimumSerial?: number;
+  /** The release to name as the writer, in place of the dialect's. */
+  readonly terraformVersion?: string | undefined;
   /** Called with the snapshot just before it is written. */
   readonly onWrite?: (serial: number, file: StateFile) => void;
   /** See `SnapshotDetails.isDispensable`. */
@@ -244,7 +246,8 @@ export class StateManager {
   async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite, isDispensable = false } = options;
     this.#recoveryTaints = remainingTaints(this.#recoveryTaints, this.state);
-    const file = { ...this.file(), state: withTaints(withoutSettledCreates(this.state), this.#recoveryTaints) };
+    const state = withTaints(withoutSettledCreates(this.state), this.#recoveryTaints);
+    const file = { ...this.file(), state, terraformVersion: options.terraformVersion || this.#dialect.version };
     const differs =
       this.#stored === undefined ||
       file.journal !== this.#stored.journal ||

@@ -95,6 +95,14 @@ describe("a damaged state without versions", () => {
   });
 });
 
+it("keeps the release of a version that replaces a lost state, which could not choose the dialect", async () => {
+  const { server, state } = await applied();
+  writeFileSync("app/good.json", JSON.stringify({ ...JSON.parse(server.text), terraform_version: "1.5.7" }));
+  server.state = undefined;
+  await state.restore("good.json");
+  expect(JSON.parse(server.text).terraform_version).toBe("1.5.7");
+});
+
 it("asks before an undo forgets what came after its edit", async () => {
   const { project, state } = await applied();
   await state.remove(address("a"));

@@ -1,6 +1,13 @@
 import { type Diagnostic, hasErrors, joinDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { formatStateFile, isEncryptedState, isEncryptionProblem, readStateFile, type StateFile } from "@landform/state";
+import {
+  formatStateFile,
+  isEmptyState,
+  isEncryptedState,
+  isEncryptionProblem,
+  readStateFile,
+  type StateFile,
+} from "@landform/state";
 import type { Project } from "../project.js";
 import type { StateSession } from "../state/state-session.js";
 
@@ -48,8 +55,11 @@ export async function pushState(
   const kept = await session.copies.keep(file.state);
   if (hasErrors(kept)) return kept;
   // A serial that is used a second time would revive the plans that were saved for it, also in other tools.
-  const { exists, storedSerial } = manager;
+  const { exists, storedSerial, stored } = manager;
+  // Without a state to follow, the dialect may be a guess. The restored release chooses that of later runs.
+  const wasLost = stored === undefined || (stored.lineage !== file.lineage && isEmptyState(stored.state));
   const saved = await manager.persist({
+    terraformVersion: isRestore && wasLost ? file.terraformVersion : undefined,
     raisesSerial: isRestore || file.serial < storedSerial,
     minimumSerial: restoredSerial ?? (exists ? storedSerial + 1 : 0),
   });
