@@ -38,10 +38,12 @@ async function rename(event) {
 }
 
 async function edit(event) {
-  const { team, root, author, random } = event;
+  const { team, root, author, random, expect } = event;
   if (root.state.size < 2) return change(event);
   const old = random.pick([...root.state.keys()]);
-  await team.must(author, root, `state rm ${addressOf(old)}`);
+  const { code, stderr } = await team.run(author, root, `state rm ${addressOf(old)}`);
+  const undo = author.tool === "landform" ? root.versions.at(-1).id : undefined;
+  expect("the edit and its undo", [code, /-restore=(\S+)/.exec(stderr)?.[1]], [0, undo]);
   await team.wrote(root, author, new Map([...root.state].filter(([name]) => name !== old)));
 }
 
