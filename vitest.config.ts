@@ -15,6 +15,9 @@ process.env.NPM_EXTRA_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 // The scripts that tests start inherit this environment, and would warn if the machine's file is missing.
 delete process.env.TF_CLI_CONFIG_FILE;
+// Locks and notes would otherwise name the job that runs the tests, and its commit.
+const isOnGitHub = Boolean(process.env.GITHUB_ACTIONS);
+delete process.env.GITHUB_ACTIONS;
 // Copies of remote states must not land in the folder of the user who runs the tests.
 const stateHome = path.join(tmpdir(), `landform-test-state-${process.pid}`);
 process.env.XDG_STATE_HOME = stateHome;
@@ -75,12 +78,7 @@ export default defineConfig({
     // Many long tests wait for servers and timers, so one more worker than cores keeps the cores busy.
     maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
     sequence: { sequencer: LongestFirst },
-    reporters: [
-      "default",
-      ...(process.env.GITHUB_ACTIONS ? ["github-actions"] : []),
-      new SkipReasons(),
-      new FileTimes(),
-    ],
+    reporters: ["default", ...(isOnGitHub ? ["github-actions"] : []), new SkipReasons(), new FileTimes()],
     coverage: { reporter: ["text-summary", "html"], exclude: ["tests/**", "scripts/**", "**/testdata/**"] },
     fsModuleCache: true,
     projects: [project("source", source), project("e2e", endToEnd), project("isolated", isolated)],

@@ -22,6 +22,7 @@ async function secondsOf(line, wanted) {
 }
 
 try {
+  await runLandform(["init", "-all"], directory, env);
   await runLandform(["apply", "-all", "-auto-approve"], directory, env);
   await secondsOf("state locks -all -root=*0 -freeze=benchmark", /r0: frozen/);
   const pairs = [];

@@ -46,6 +46,7 @@ describeLockContract({
     return () => openBackendIn(here, env);
   },
   workspace: "app",
+  hasFixedId: true,
 });
 
 async function run(command: string, wantedCode: number, answers: readonly string[]): Promise<string> {

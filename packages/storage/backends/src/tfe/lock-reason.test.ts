@@ -1,0 +1,27 @@
+import { freezeInfo, freezeReason, infoWithJob } from "@landform/state";
+import { expect, it } from "vitest";
+import { lockOfWorkspace, reasonsFor } from "./lock-reason.js";
+
+const job = { url: "https://ci.test/9", actor: "Ana (ops), Lima" };
+const lock = { id: "1-2", who: "ana@host", operation: "OperationTypeApply", created: "2027-01-08T10:00:00Z" };
+const read = (reason) => lockOfWorkspace({ attributes: { locked: true, "locked-reason": reason } }, "org/app");
+
+it("keeps a run's job, but not its lease, so that no run takes the lock over", () => {
+  const reasons = reasonsFor({ ...lock, info: infoWithJob("landform run 1-2, with a lease of 60s", job) });
+  expect(reasons.map(read)).toMatchObject([
+    { ...lock, id: "org/app", info: infoWithJob("", job) },
+    { ...lock, id: "org/app", info: "" },
+  ]);
+});
+
+it("keeps the reason of a freeze in both lengths", () => {
+  const reasons = reasonsFor({ ...lock, operation: "freeze", info: freezeInfo("INC-1 (a, b, c)", job) });
+  expect(reasons.map((reason) => freezeReason(read(reason)))).toEqual(["INC-1 (a, b, c)", "INC-1 (a, b, c)"]);
+});
+
+it.each([
+  ["Locked by landform (ana@host, state-mv, 1-2)", { who: "ana@host", operation: "state-mv", created: "", info: "" }],
+  ["landform run of job=x", { who: "", operation: "", info: "reason: landform run of job=x" }],
+])("reads the reason %j", (reason, want) => {
+  expect(read(reason)).toMatchObject(want);
+});
