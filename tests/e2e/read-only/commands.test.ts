@@ -117,7 +117,7 @@ const cases: Record<string, Cases> = {
   },
   "state history": {
     works: ["", " -json", " notes_note.a", " -json notes_note.a"].map((rest) => `roots/local: state history${rest}`),
-    fails: ["roots/http: state history"],
+    fails: ["roots/http: state history", "roots: state history -all -since=24h"],
   },
   "state locks": {
     works: ["roots/http: state locks", "roots/local: state locks -json", "roots: state locks -all"],

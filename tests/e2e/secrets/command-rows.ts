@@ -142,6 +142,7 @@ export const commandRows: Readonly<Record<string, readonly Row[] | string>> = {
   "state history": [
     hides("state history"),
     hides("state history -json"),
+    hides("state history -all HOLDER"),
     hides("state history HOLDER"),
     hides("state history -json HOLDER"),
     hides("state history output.secret", { needsOutput: true }),

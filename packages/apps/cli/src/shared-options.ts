@@ -41,7 +41,7 @@ export async function allRootsCommand(
 }
 
 export const withAllRoots =
-  /^(?:init|validate|fmt|lint|modules|providers|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_list|state_locks|workspace_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
+  /^(?:init|validate|fmt|lint|modules|providers|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_history|state_list|state_locks|workspace_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {

@@ -93,6 +93,7 @@ function watchSideObjects(objects: SideObjects, watchdog: Watchdog): SideObjects
 }
 
 function watchHistory(history: StateHistory, watchdog: Watchdog): StateHistory {
+  const { softDeleted } = history;
   const timedOut = (problem: Diagnostic): HistoryProblem => ({ kind: "failed", problem });
   async function* watchEach<T>(items: AsyncIterable<HistoryResult<T>>): AsyncIterable<HistoryResult<T>> {
     const iterator = items[Symbol.asyncIterator]();
@@ -108,10 +109,11 @@ function watchHistory(history: StateHistory, watchdog: Watchdog): StateHistory {
   }
   return {
     hasUnmarkedSecrets: history.hasUnmarkedSecrets === true,
-    entries: () => watchEach(history.entries()),
+    entries: (since) => watchEach(history.entries(since)),
     versions: () => watchEach(history.versions()),
     serialOf: (id) => watchdog.watch(() => history.serialOf(id), timedOut),
     read: (id) => watchdog.watch(() => history.read(id), timedOut),
+    softDeleted: softDeleted && (() => watchdog.watch(softDeleted, () => undefined)),
   };
 }
 

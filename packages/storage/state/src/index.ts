@@ -30,7 +30,13 @@ export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal/ap
 export type { CarriedJournal, CarriedRun, OpenOperation } from "./journal/carried-journal.js";
 export { readCarriedJournal } from "./journal/carried-journal-json.js";
 export { followsJournal } from "./journal/follows-journal.js";
-export { formatJournalRecord, type JournalRecord, journaledName, journalPosition } from "./journal/journal-record.js";
+export {
+  formatJournalRecord,
+  type JournalRecord,
+  journaledName,
+  journalPosition,
+  removesObject,
+} from "./journal/journal-record.js";
 export { moveRecords } from "./journal/move-records.js";
 export { isLaterJournal, readJournal } from "./journal/read-journal.js";
 export {

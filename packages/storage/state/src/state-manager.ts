@@ -31,6 +31,8 @@ interface PersistOptions {
   readonly minimumSerial?: number;
   /** The release to name as the writer, in place of the dialect's. */
   readonly terraformVersion?: string | undefined;
+  /** The encoded note of the run whose changes these are, if that is not this one. Empty if it has none. */
+  readonly note?: string;
   /** Called with the snapshot just before it is written. */
   readonly onWrite?: (serial: number, file: StateFile) => void;
   /** See `SnapshotDetails.isDispensable`. */
@@ -274,6 +276,7 @@ export class StateManager {
       isForced: this.#isForced,
       isEncrypted,
       ...(isDispensable && { isDispensable }),
+      ...(options.note !== undefined && { note: options.note }),
     });
     if (typeof diagnostics === "number") return this.persist({ ...options, minimumSerial: diagnostics + 1 });
     // After an error too: when it is kept elsewhere then, it must be newer than what is stored.

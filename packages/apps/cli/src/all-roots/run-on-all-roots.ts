@@ -4,6 +4,7 @@ import { apply, destroy, plan } from "./change-commands.js";
 import { drift } from "./drift-command.js";
 import { providersLock, stateList } from "./each-root-commands.js";
 import { fmt } from "./fmt-command.js";
+import { stateHistory } from "./history-command.js";
 import { graph, init, output, show, validate, why } from "./inspect-commands.js";
 import { lint } from "./lint-command.js";
 import { workspaceList } from "./list-environments.js";
@@ -30,6 +31,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     why,
     modules,
     providers,
+    state_history: stateHistory,
     state_list: stateList,
     state_locks: stateLocks,
     workspace_list: workspaceList,

@@ -1,7 +1,8 @@
 import { escapeLine, type WithDiagnostics } from "@landform/diagnostics";
 import { formatPlainJson } from "@landform/json-output";
-import { compareStates, noContents } from "@landform/plan/state-view";
+import type { Difference } from "@landform/plan/state-view";
 import {
+  compareVersions,
   findVersion,
   type ReadVersion,
   usualLimit,
@@ -51,6 +52,8 @@ interface Pair {
   /** Undefined for an empty state. */
   readonly previous: ReadVersion | undefined;
   readonly version: ReadVersion;
+  /** Set if they are known already. */
+  readonly differences?: readonly Difference[] | undefined;
 }
 
 /** Some writes change nothing. If all the latest do so, this spans them. */
@@ -61,7 +64,7 @@ async function lastChange(reader: VersionReader): Promise<WithDiagnostics<Pair |
     const { version, previous, differences } = step.value;
     // The warning about a damaged state has named the version that stands in for it.
     if (version.unreadable !== undefined && unchanged === undefined && reader.session.lastReadable) continue;
-    if (differences?.length !== 0) return { value: { version, previous }, diagnostics: [] };
+    if (differences?.length !== 0) return { value: { version, previous, differences }, diagnostics: [] };
     unchanged = { version: unchanged?.version ?? version, previous };
   }
   return { value: unchanged, diagnostics: [] };
@@ -83,18 +86,14 @@ async function namedPair(
   return { value: { previous: previous.value, version: version.value }, diagnostics: [] };
 }
 
-async function showDiff(
-  context: CommandContext,
-  reader: VersionReader,
-  { previous, version }: Pair,
-  isJson: boolean,
-): Promise<number> {
+async function showDiff(context: CommandContext, reader: VersionReader, pair: Pair, isJson: boolean): Promise<number> {
+  const { previous, version } = pair;
   const unreadable = [previous, version].find((each) => each?.unreadable !== undefined);
   if (unreadable !== undefined) {
     const detail = `The ${versionText(versionDocument(unreadable))} cannot be compared. ${escapeLine(unreadable.unreadable ?? "")}`;
     return reportError(context, "Unreadable version of the state", detail);
   }
-  const differences = compareStates(previous?.contents ?? noContents, version.contents ?? noContents);
+  const differences = pair.differences ?? (await compareVersions(reader, previous, version));
   const viewer = await viewerFor(reader, differences, { showsValues: true });
   const changes = differences.map((each) => changeDocument(viewer.change(each), true));
   const [from, to] = [previous === undefined ? null : versionDocument(previous), versionDocument(version)];

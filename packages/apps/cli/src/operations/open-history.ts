@@ -7,21 +7,23 @@ import { openForState, openToRead } from "../read-state.js";
 import { report } from "../views/report.js";
 import { withHistoryStatus } from "../views/with-status.js";
 
-/** Read the current state and the states that it reads, without a lock, and call `use`. Returns the exit code. */
+/** Read the current state without a lock, and call `use`. Returns the exit code. */
 export async function withHistory(
   context: CommandContext,
   statePath: string | undefined,
   use: (reader: VersionReader) => Promise<number>,
 ): Promise<number> {
-  const opened = await openForState(context);
+  // Otherwise, opening the state of a misspelt workspace would create it.
+  const opened = await openForState({ ...context, forProjects: { ...context.forProjects, readOnlyBackend: true } });
   if (opened === undefined) return 1;
   // An earlier version may have read a remote state that the code has dropped since.
   const project = await followingSecrets(opened, { always: true });
   const { value: session, diagnostics } = await openToRead(context, project, statePath, { acceptsDamage: true });
   const problems = [...diagnostics, ...(session?.journalWarnings ?? [])];
   if (report(context, problems, { sources: project.lookup }) || session === undefined) return 1;
-  if (!isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.latestState);
   report(context, damageWarnings(project, session));
-  const reader = new VersionReader(project, session);
+  const reader = new VersionReader(project, session, async () => {
+    if (!isReadOnlyMode(context.env)) await findReceivedSecrets(project, session.latestState);
+  });
   return withHistoryStatus(context, reader.progress, () => use(reader));
 }

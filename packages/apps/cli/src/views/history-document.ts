@@ -21,7 +21,9 @@ export interface ValueDocument {
 }
 
 export interface ChangeDocument extends Pick<EntryChange, "address" | "action"> {
+  readonly previous_address: string | null;
   readonly taint: NonNullable<EntryChange["taint"]> | null;
+  readonly provider: NonNullable<EntryChange["provider"]> | null;
   readonly values?: readonly ValueDocument[];
 }
 
@@ -30,11 +32,15 @@ export interface AuthorDocument extends Pick<Author, "user" | "source"> {
   readonly commit: string | null;
   readonly dirty: boolean | null;
   readonly run: string | null;
+  readonly job_url: string | null;
+  readonly actor: string | null;
 }
 
 export interface EntryDocument extends VersionDocument {
   readonly versions: readonly string[];
   readonly author: AuthorDocument | null;
+  readonly deleted: boolean;
+  readonly recovered: boolean;
   readonly previous: VersionDocument | null;
   readonly unreadable: string | null;
   readonly changes: readonly ChangeDocument[] | null;
@@ -45,21 +51,24 @@ export function versionDocument({ id, serial, time }: ReadVersion): VersionDocum
 }
 
 export function entryDocument(
-  { write, version, previous }: Step,
+  { write, version, previous, isRecovered }: Step,
   changes: readonly ChangeDocument[] | undefined,
 ): EntryDocument {
   return {
     ...versionDocument(version),
     versions: write.versions.map(({ id }) => id),
     author: write.author === undefined ? null : authorDocument(write.author),
+    deleted: version.isDeletion === true,
+    recovered: isRecovered,
     previous: previous === undefined ? null : versionDocument(previous),
     unreadable: version.unreadable ?? null,
     changes: changes ?? null,
   };
 }
 
-export function changeDocument({ address, action, taint, values }: EntryChange, showsValues: boolean): ChangeDocument {
-  const change = { address, action, taint: taint ?? null };
+export function changeDocument(given: EntryChange, showsValues: boolean): ChangeDocument {
+  const { address, action, previousAddress = null, taint = null, provider = null, values } = given;
+  const change = { address, action, previous_address: previousAddress, taint, provider };
   if (!showsValues) return change;
   return {
     ...change,
@@ -67,9 +76,10 @@ export function changeDocument({ address, action, taint, values }: EntryChange, 
   };
 }
 
-function authorDocument({ user, command, commit, isDirty, run, source }: Author): AuthorDocument {
-  const dirty = commit === undefined ? null : isDirty === true;
-  return { user, command: command ?? null, commit: commit ?? null, dirty, run: run ?? null, source };
+function authorDocument(author: Author): AuthorDocument {
+  const { user, command = null, commit = null, isDirty, run = null, jobUrl = null, actor = null, source } = author;
+  const dirty = commit === null ? null : isDirty === true;
+  return { user, command, commit, dirty, run, job_url: jobUrl, actor, source };
 }
 
 function sideOf(value: ShownValue | undefined): SideDocument | null {

@@ -1,4 +1,5 @@
 import { escapeLine, type TextStyle } from "@landform/diagnostics";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { hidingNotes } from "@landform/plan/state-view";
 import type {
   AuthorDocument,
@@ -9,12 +10,16 @@ import type {
   VersionDocument,
 } from "./history-document.js";
 
-/** With `showsValues`, the changes follow in place of their numbers. */
-export function entryText(entry: EntryDocument, showsValues: boolean, style: TextStyle): string {
-  const { author, previous, unreadable, changes } = entry;
+/** With `showsValues`, the changes follow in place of their numbers. `root` is for a list over several roots. */
+export function entryText(entry: EntryDocument, showsValues: boolean, style: TextStyle, root?: string): string {
+  const { author, previous, deleted, recovered, unreadable, changes } = entry;
+  const title = deleted
+    ? `state deleted ${entry.time === null ? "at an unknown time" : `on ${timeText(entry.time)}`}`
+    : versionText(entry);
   const lines = [
-    style.bold(versionText(entry)),
-    ...(author === null ? [] : [`  ${authorText(author)}`]),
+    style.bold(root === undefined ? title : `${escapeLine(root)}: ${title}`),
+    ...(author === null ? [] : authorLines(author)),
+    ...(recovered ? ["  The run was interrupted. A later one has stored its changes from the journal."] : []),
     ...(unreadable === null ? [] : [`  Unreadable: ${escapeLine(unreadable)}`]),
     ...(unreadable === null && changes === null
       ? ["  Its changes are unknown, because the version before it is unreadable."]
@@ -51,19 +56,33 @@ export function notesText(changes: readonly ChangeDocument[]): string {
     .join("");
 }
 
+/** `options` select the root. */
+export function restoreText(dialect: Dialect, options = ""): string {
+  return `To go back to a version, run "${commandOf(dialect)} state recover ${options}-restore=VERSION" with its serial or ID.`;
+}
+
 /** As in `serial 7 of 2026-03-02 09:15:04 UTC (ID)`. */
 export function versionText({ id, serial, time }: VersionDocument): string {
-  const when = time === null ? "" : ` of ${time.slice(0, 19).replace("T", " ")} UTC`;
+  const when = time === null ? "" : ` of ${timeText(time)}`;
   return `${serial === null ? "version" : `serial ${serial}`}${when} (${escapeLine(id)})`;
 }
 
-function authorText({ source, user, command, commit, dirty, run }: AuthorDocument): string {
+/** `time` is in ISO format. */
+export function timeText(time: string): string {
+  return `${time.slice(0, 19).replace("T", " ")} UTC`;
+}
+
+function authorLines({ source, user, command, commit, dirty, run, job_url, actor }: AuthorDocument): readonly string[] {
   const parts = [
     `${command ?? "written"} ${source === "lock" ? "under the lock of" : "by"} ${user}`,
     ...(run === null ? [] : [`in ${run}`]),
     ...(commit === null ? [] : [`at commit ${commit.slice(0, 10)}${dirty ? " with uncommitted changes" : ""}`]),
   ];
-  return escapeLine(parts.join(", "));
+  const job = [
+    ...(actor === null ? [] : [`started by ${actor}`]),
+    ...(job_url === null ? [] : [`in the job ${job_url}`]),
+  ];
+  return [parts, job].filter(({ length }) => length > 0).map((words) => `  ${escapeLine(words.join(", "))}`);
 }
 
 function sinceText(previous: VersionDocument | null): string {
@@ -77,7 +96,7 @@ function countsText(changes: readonly ChangeDocument[]): string {
   const part = (count: number, noun: string, action: string): readonly string[] =>
     count === 0 ? [] : [`${count} ${noun}${count === 1 ? "" : "s"} ${action}`];
   const parts = [
-    ...["added", "changed", "removed"].flatMap((each) =>
+    ...["added", "changed", "moved", "removed"].flatMap((each) =>
       part(objects.filter(({ action }) => action === each).length, "object", each),
     ),
     ...part(outputs.length, "output", "changed"),
@@ -85,19 +104,22 @@ function countsText(changes: readonly ChangeDocument[]): string {
   return parts.join(", ") || "No object or output changed";
 }
 
-function changeLines({ address, action, taint, values = [] }: ChangeDocument, style: TextStyle): readonly string[] {
-  const head = `  ${signOf(action, style)} ${escapeLine(address)}${taint === null ? "" : ` (${taint})`}`;
+function changeLines(change: ChangeDocument, style: TextStyle): readonly string[] {
+  const { address, action, previous_address: movedFrom, taint, provider, values = [] } = change;
+  const remarks = [movedFrom && `moved from ${movedFrom}`, taint].filter((remark) => remark !== null);
+  const head = `  ${signOf(action, style)} ${escapeLine([address, ...remarks.map((remark) => `(${remark})`)].join(" "))}`;
   const [first] = values;
   if (first?.path === "" && values.length === 1) return [`${head} = ${valueText(first)}`];
   const lines = values.map((value) => {
     const sign = signOf(value.before === null ? "added" : value.after === null ? "removed" : "changed", style);
     return `      ${sign} ${escapeLine(value.path || "value")} = ${valueText(value)}`;
   });
-  return [head, ...lines];
+  const ofProvider = provider === null ? [] : [`      ${escapeLine(`${provider.before} -> ${provider.after}`)}`];
+  return [head, ...ofProvider, ...lines];
 }
 
 function signOf(action: ChangeDocument["action"], { green, yellow, red }: TextStyle): string {
-  return { added: green("+"), changed: yellow("~"), removed: red("-") }[action];
+  return { added: green("+"), changed: yellow("~"), moved: yellow("~"), removed: red("-") }[action];
 }
 
 function valueText({ before, after }: ValueDocument): string {

@@ -22,6 +22,8 @@ export interface KnownSecrets {
   readonly isKey?: (key: string, block: string) => boolean;
   /** Whether the state that a `terraform_remote_state` has read is still read, has all these outputs, and no sensitive one. */
   readonly isPlainRead: (reader: StateObject, outputs: readonly string[]) => boolean;
+  /** The addresses that one object has had, by each of them. What is marked at one is hidden at all. */
+  readonly aliases?: ReadonlyMap<string, ReadonlySet<string>>;
   /** Any value may be a secret without a mark. */
   readonly hidesAll?: boolean;
   /** The user has asked for the secrets. */
@@ -133,10 +135,13 @@ export class HidingRules {
   }
 
   #findSecretPaths(address: string): readonly Steps[] {
-    const sides = this.#versions.flatMap((version) => {
-      const entry = version.entries.get(address);
-      return entry === undefined ? [] : { version, entry, value: storedValue(entry) };
-    });
+    const addresses = [...(this.#known.aliases?.get(address) ?? [address])];
+    const sides = this.#versions.flatMap((version) =>
+      addresses.flatMap((each) => {
+        const entry = version.entries.get(each);
+        return entry === undefined ? [] : { version, entry, value: storedValue(entry) };
+      }),
+    );
     const marked = sides.flatMap(({ entry, version }) => this.#markedParts(entry, version));
     const secrets = new Set(marked.flatMap(({ value }) => textsIn(value)));
     // An object that has moved has its present marks at another address.
@@ -192,7 +197,7 @@ function holdsOneOf(secrets: readonly unknown[]): (text: string) => boolean {
 }
 
 /** The objects of a version, by the addresses that dependencies use. */
-const blocksOf: (version: StateContents) => ReadonlyMap<string, readonly StateObject[]> = memoize(
+export const blocksOf: (version: StateContents) => ReadonlyMap<string, readonly StateObject[]> = memoize(
   ({ entries }: StateContents) =>
     Map.groupBy(
       [...entries.values()].filter((entry) => entry.kind !== "output"),
@@ -200,11 +205,11 @@ const blocksOf: (version: StateContents) => ReadonlyMap<string, readonly StateOb
     ),
 );
 
-function blockOf({ instance }: StateObject): string {
+export function blockOf({ instance }: StateObject): string {
   return formatConfigResource(configResourceOf(instance));
 }
 
-function isRemoteState(block: string): boolean {
+export function isRemoteState(block: string): boolean {
   return /(?:^|\.)data\.terraform_remote_state\.[^.]+$/.test(block);
 }
 

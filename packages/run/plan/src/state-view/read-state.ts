@@ -1,4 +1,9 @@
-import { type AbsResourceInstance, formatAbsResourceInstance, type Provider } from "@landform/addrs";
+import {
+  type AbsResourceInstance,
+  formatAbsProviderConfig,
+  formatAbsResourceInstance,
+  type Provider,
+} from "@landform/addrs";
 import { type Path, plainKey, valueToJson } from "@landform/cty";
 import { isRecord, memoize } from "@landform/diagnostics";
 import type { OutputState, ResourceState, StateFile, StoredObject } from "@landform/state";
@@ -27,6 +32,8 @@ export interface StateObject extends Entry {
   readonly kind: "managed" | "data";
   readonly instance: AbsResourceInstance;
   readonly provider: Provider;
+  /** As the state has it, with the module and the alias. */
+  readonly providerConfig: string;
   readonly isTainted: boolean;
   readonly dependencies: readonly string[];
 }
@@ -98,6 +105,7 @@ function objectsOf(
       address: formatAbsResourceInstance(instance) + suffix,
       instance,
       provider: provider.provider,
+      providerConfig: formatAbsProviderConfig(provider),
       json: object.attributesJson ?? JSON.stringify(object.attributesFlat ?? {}),
       sensitivePaths: object.sensitivePaths.map(stepsOf),
       concealedPaths: placesOf(marks, instance).map(({ steps }) => steps),

@@ -1,11 +1,14 @@
 import { dialects } from "@landform/dialect";
 import { readStateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
+import { createRandom } from "../../../../../tests/support/random.mjs";
 import { noMarks } from "../marks/version-marks.js";
 import { compareStates } from "./compare-states.js";
 import type { KnownSecrets } from "./hiding-rules.js";
+import { withMoves } from "./pair-moves.js";
 import { contentsOf, noContents, type StateContents } from "./read-state.js";
 import { type ShownValue, StateViewer } from "./show-values.js";
+import { VersionExcerpts } from "./version-excerpts.js";
 
 interface Block {
   readonly attributes?: object;
@@ -274,5 +277,93 @@ describe("a current output, with ? for what is hidden", () => {
 
   it("leaves the decision to a current record of marks, which knows of nonsensitive()", () => {
     expect(shown(holder, { value: "s3cr3t-1" }, true)).toEqual(["s3cr3t-1"]);
+  });
+});
+
+describe("moves", () => {
+  const objects = (ids) =>
+    stateOf({ others: Object.fromEntries(ids.map(([name, attributes]) => [name, { attributes }])) });
+  const movesOf = (before, after) => withMoves(compareStates(objects(before), objects(after)));
+
+  it.each([
+    ["an equal object", [["t.a", { x: 1, y: 2 }]], [["t.b", { y: 2, x: 1 }]], ["moved t.b t.a"]],
+    ["an updated object", [["t.a", { id: "1", x: 1 }]], [["t.b", { id: "1", x: 2 }]], ["moved t.b t.a"]],
+    ["no other object", [["t.a", { id: "1" }]], [["t.b", { id: "2" }]], ["removed t.a", "added t.b"]],
+    ["no other type", [["t.a", { id: "1", x: 1 }]], [["u.b", { id: "1" }]], ["removed t.a", "added u.b"]],
+    [
+      "no twins",
+      [["t.a", {}]],
+      [
+        ["t.b", {}],
+        ["t.c", {}],
+      ],
+      ["removed t.a", "added t.b", "added t.c"],
+    ],
+  ])("pairs %s", (_, before, after, want) => {
+    const rows = movesOf(before, after).map((each) => [each.action, each.entry.address, each.previousAddress]);
+    expect(rows.map((row) => row.join(" ").trim())).toEqual(want);
+  });
+
+  it("hides at the old address what is marked at the new one", () => {
+    const [first, second] = ["s3cr3t-1", "s3cr3t-2"].map((key) => objects([["t.a", { id: "1", key }]]));
+    const current = stateOf({ others: { "t.b": { attributes: { id: "1", key: "s3cr3t-3" }, marks: [["key"]] } } });
+    const both = new Set(["t.a", "t.b"]);
+    const aliases = new Map([...both].map((address) => [address, both]));
+    const viewer = new StateViewer([first, second], current, { ...nothing, aliases });
+    const differences = [...compareStates(first, second), ...withMoves(compareStates(second, current))];
+    const shown = JSON.stringify(differences.map((each) => viewer.change(each).values()));
+    expect([shown.match(/"path":"key","before"/g)?.length, shown.includes("s3cr3t")]).toEqual([2, false]);
+  });
+});
+
+describe("excerpts of versions", () => {
+  /** Six objects that now and then change, get a mark, copy a secret, depend on each other, or are missing. */
+  function randomVersions(seed: number): readonly StateContents[] {
+    const random = createRandom(seed);
+    const names = ["a.b", "a.c", "a.d", "a.e", "a.f", remote];
+    const text = () => `s3cr3t-${random.pick([1, 2, 3, 4, 5, 6, 7, 8, 9])}${random.pick([1, 2, 3])}`;
+    const block = () => ({
+      attributes: { input: text(), output: text() },
+      marks: random.chance(0.08) ? [["input"]] : [],
+      dependencies: names.filter(() => random.chance(0.1)),
+    });
+    return Array.from({ length: 5 }, () => {
+      const present = names.slice(1).filter((name) => random.chance(name === remote ? 0.05 : 0.8));
+      const others = Object.fromEntries(present.map((name) => [name, block()]));
+      const outputs = { o: { value: text() }, p: { value: text(), sensitive: random.chance(0.1) } };
+      const version = stateOf({ ...block(), others, outputs });
+      return random.chance(0.3) ? { ...version, marks: { ...noMarks, isComplete: true } } : version;
+    });
+  }
+
+  function shownIn(versions: readonly StateContents[], current: StateContents, address: string) {
+    const viewer = new StateViewer(versions, current, nothing);
+    return versions
+      .slice(1)
+      .flatMap((from, index) => compareStates(from, versions[index]))
+      .filter(({ entry }) => entry.address === address)
+      .flatMap((each) => viewer.change(each).values());
+  }
+
+  it.each(["a.b", "a.c", "output.o"])("hide the same values of %s as the whole versions", (address) => {
+    const reasons = new Set();
+    let [kept, all] = [0, 0];
+    for (let seed = 1; seed <= 150; seed++) {
+      const versions = randomVersions(seed);
+      const maker = new VersionExcerpts(versions[0], nothing);
+      maker.show(address);
+      let [excerpts, revision] = [versions, -1];
+      while (revision !== maker.revision) {
+        revision = maker.revision;
+        excerpts = versions.map((version) => maker.excerptOf(version));
+      }
+      const want = shownIn(versions, versions[0], address);
+      expect(shownIn(excerpts, versions[0], address), `seed ${seed}`).toEqual(want);
+      for (const { after } of want) reasons.add(after?.hiddenAs);
+      kept += excerpts[1].entries.size;
+      all += versions[1].entries.size;
+    }
+    expect(reasons).toEqual(new Set([undefined, "sensitive", "derived"]));
+    expect(kept).toBeLessThan(all * 0.8);
   });
 });

@@ -30,9 +30,10 @@ export interface ValueChange {
   readonly after: ShownValue | undefined;
 }
 
-export interface EntryChange extends Pick<Difference, "action" | "taint"> {
+export interface EntryChange extends Pick<Difference, "action" | "taint" | "provider"> {
   /** Without the keys that come from secrets. */
   readonly address: string;
+  readonly previousAddress?: string | undefined;
   /** Computed on demand, because the search for secrets is costly. */
   readonly values: () => readonly ValueChange[];
 }
@@ -85,27 +86,32 @@ export class StateViewer {
   /** Of an entry of the current version, in the order of their paths, without the attributes that are null or empty. */
   values(entry: StateEntry): readonly ShownValue[] {
     const isOutput = entry.kind === "output";
-    const hiding = isOutput ? this.#outputHiding(entry) : this.#hiding(entry, this.#doubts(entry, [this.#current]));
+    const sides = sideOf(this.#current, entry.address);
+    const hiding = isOutput ? this.#outputHiding(entry) : this.#hiding(entry, this.#doubts(sides));
     return partsOf(storedValue(entry), [], hiding)
       .filter(({ value }) => isOutput || !isEmpty(value))
       .map(({ shown }) => shown);
   }
 
   change(difference: Difference): EntryChange {
-    const { entry, from, to, action, taint } = difference;
+    const { entry, from, to, action, taint, provider } = difference;
     const address = this.address(entry, action === "removed" ? from : to);
-    return { address, action, taint, values: () => this.#compare(difference) };
+    const moved = difference.previousAddress === undefined ? undefined : from.entries.get(difference.previousAddress);
+    const previousAddress = moved && this.address(moved, from);
+    return { address, previousAddress, action, taint, provider, values: () => this.#compare(difference) };
   }
 
-  #compare({ entry, from, to }: Difference): readonly ValueChange[] {
-    const hiding = this.#hiding(entry, this.#doubts(entry, [from, to]));
-    const index = ({ entries }: StateContents): ReadonlyMap<string, Part> => {
-      const side = entries.get(entry.address);
+  #compare({ entry, from, to, previousAddress = entry.address }: Difference): readonly ValueChange[] {
+    const [before, after] = [sideOf(from, previousAddress), sideOf(to, entry.address)];
+    const doubts = this.#doubts([...before, ...after]);
+    const [here, there] = [this.#hiding(entry, doubts), this.#hiding({ ...entry, address: previousAddress }, doubts)];
+    const hiding: Hiding = (steps) => here(steps) ?? there(steps);
+    const index = (side: StateEntry | undefined): ReadonlyMap<string, Part> => {
       const isPrinted = side !== undefined && !this.#hidesAll && this.#rules.isPrintedOutput(side);
       const parts = side === undefined ? [] : partsOf(storedValue(side), [], isPrinted ? () => undefined : hiding);
       return new Map(parts.filter(({ value }) => !isEmpty(value)).map((part) => [part.shown.path, part]));
     };
-    const [old, next] = [index(from), index(to)];
+    const [old, next] = [index(before[0]?.entry), index(after[0]?.entry)];
     return [...new Set([...next.keys(), ...old.keys()])]
       .filter((path) => !isDeepStrictEqual(old.get(path)?.value, next.get(path)?.value))
       .sort(new Intl.Collator("en", { numeric: true }).compare)
@@ -119,11 +125,7 @@ export class StateViewer {
     return (steps) => (fromCopies.has(formatSteps(steps)) ? "sensitive" : hiding(steps));
   }
 
-  #doubts({ address }: StateEntry, versions: readonly StateContents[]): Doubts {
-    const sides = versions.flatMap((version) => {
-      const entry = version.entries.get(address);
-      return entry === undefined ? [] : { entry, version };
-    });
+  #doubts(sides: readonly Side[]): Doubts {
     const isKnown = (entry: StateEntry, name: unknown): boolean =>
       entry.kind === "output" || this.#isInSchema?.(entry, String(name)) === true;
     return {
@@ -149,6 +151,17 @@ export class StateViewer {
       return isDerived ? "derived" : undefined;
     };
   }
+}
+
+interface Side {
+  readonly entry: StateEntry;
+  readonly version: StateContents;
+}
+
+/** Empty if the version lacks the address. */
+function sideOf(version: StateContents, address: string): readonly Side[] {
+  const entry = version.entries.get(address);
+  return entry === undefined ? [] : [{ entry, version }];
 }
 
 interface Part {

@@ -2,9 +2,8 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileProblem, limits, quoted } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
-import type { HistoryProblem, HistoryResult } from "@landform/state";
+import type { HistoryProblem, HistoryResult, StoredVersion } from "@landform/state";
 import { readWithin } from "@landform/system";
-import type { Version } from "../state/local-history.js";
 import type { ReadVersion, VersionReader } from "./version-reader.js";
 
 /** Longer numbers are IDs, such as the generations of Google Cloud Storage. */
@@ -42,7 +41,9 @@ async function named(reader: VersionReader, id: string): Promise<HistoryResult<R
 
 async function withSerial(reader: VersionReader, serial: number): Promise<HistoryResult<ReadVersion | undefined>> {
   let unreadable: ReadVersion | undefined;
-  const search = async (versions: readonly Version[]): Promise<HistoryResult<ReadVersion | undefined> | undefined> => {
+  const search = async (
+    versions: readonly StoredVersion[],
+  ): Promise<HistoryResult<ReadVersion | undefined> | undefined> => {
     const serials = await Promise.all(versions.map(async (each) => [each, await reader.serialOf(each)] as const));
     for (const [version, found] of serials) {
       if (found.kind !== "done") return found;
@@ -54,7 +55,7 @@ async function withSerial(reader: VersionReader, serial: number): Promise<Histor
     }
     return undefined;
   };
-  const batch: Version[] = [];
+  const batch: StoredVersion[] = [];
   for await (const listed of reader.history.versions()) {
     if (listed.kind !== "done") return (await search(batch)) ?? listed;
     const found = batch.push(listed.value) < parallelReads ? undefined : await search(batch.splice(0));

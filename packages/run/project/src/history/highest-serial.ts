@@ -1,5 +1,4 @@
-import type { HistoryProblem } from "@landform/state";
-import type { Version } from "../state/local-history.js";
+import type { HistoryProblem, StoredVersion } from "@landform/state";
 import type { VersionReader } from "./version-reader.js";
 
 const parallelReads = 32;
@@ -15,12 +14,12 @@ export async function highestSerial(reader: VersionReader): Promise<HighestSeria
   const { manager } = reader.session;
   let serial = Math.max(manager.storedSerial, serialInHead(manager.damage?.bytes), ...(await serialsOfCopies(reader)));
   let problem: HistoryProblem | undefined;
-  const count = async (version: Version): Promise<void> => {
+  const count = async (version: StoredVersion): Promise<void> => {
     const found = await reader.serialOf(version);
     if (found.kind !== "done") problem ??= found;
     else if (Number.isSafeInteger(found.value)) serial = Math.max(serial, found.value ?? 0);
   };
-  const batch: Version[] = [];
+  const batch: StoredVersion[] = [];
   for await (const listed of reader.history.versions()) {
     if (listed.kind !== "done") problem ??= listed;
     else if (batch.push(listed.value) === parallelReads) await Promise.all(batch.splice(0).map(count));

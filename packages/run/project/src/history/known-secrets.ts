@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import { configResourceOf, formatConfigResource, type Provider } from "@landform/addrs";
 import { type IsNewlyMarked, markedByCode } from "@landform/analysis";
 import { valueToJson } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
@@ -24,18 +24,28 @@ interface ViewerOptions {
   readonly showsValues: boolean;
 }
 
-/** A viewer that also hides what today's code, providers and remote states mark. Call `findReceivedSecrets` first. */
+/** A viewer that also hides what today's code, providers and remote states mark. */
 export async function viewerFor(
-  { project, current, history, session }: VersionReader,
+  reader: VersionReader,
   differences: readonly Difference[],
   { showsValues }: ViewerOptions,
 ): Promise<StateViewer> {
-  const hidesAll = history.hasUnmarkedSecrets === true;
-  const providers = differences.flatMap(({ entry }) => (entry.kind === "output" ? [] : entry.provider));
-  const schemas = await SchemaCatalog.load(project, showsValues && !hidesAll ? providers : []);
-  const { root, stateReads } = project;
   const versions = differences.flatMap(({ from, to }) => [from, to]);
-  return new StateViewer(versions, current.contents, {
+  const providers = differences.flatMap(({ entry, from, previousAddress = entry.address }) =>
+    [entry, from.entries.get(previousAddress)].flatMap((each) => (each?.kind === "managed" ? each.provider : [])),
+  );
+  const known = await knownSecrets(reader, showsValues ? providers : []);
+  return new StateViewer(versions, reader.current.contents, { ...known, aliases: aliasesIn(differences) });
+}
+
+/** What today's code and remote states mark, and the schemas of `providers`. */
+export async function knownSecrets(reader: VersionReader, providers: readonly Provider[]): Promise<KnownSecrets> {
+  const { project, current, history, session } = reader;
+  await reader.findSecrets();
+  const hidesAll = history.hasUnmarkedSecrets === true;
+  const schemas = await SchemaCatalog.load(project, hidesAll ? [] : providers);
+  const { root, stateReads } = project;
+  return {
     hidesAll,
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
@@ -45,15 +55,26 @@ export async function viewerFor(
       return block !== undefined && (block.attributes.has(name) || block.blockTypes.has(name));
     },
     isKey: (key, block) => (marksOf(project)?.shownKey(key, block, root) ?? key) !== key,
-    isPlainRead(reader, names) {
-      const [today, outputs] = [current.contents.entries.get(reader.address), stateReads.get(reader.address)];
+    isPlainRead(source, names) {
+      const [today, outputs] = [current.contents.entries.get(source.address), stateReads.get(source.address)];
       if (today?.kind !== "data" || outputs === undefined) return false;
       const hasSecret = [...outputs.values()].some(({ sensitive }) => sensitive);
       return (
-        !hasSecret && names.every((name) => outputs.has(name)) && isDeepStrictEqual(sourceOf(today), sourceOf(reader))
+        !hasSecret && names.every((name) => outputs.has(name)) && isDeepStrictEqual(sourceOf(today), sourceOf(source))
       );
     },
-  });
+  };
+}
+
+/** The addresses that moves connect. */
+function aliasesIn(differences: readonly Difference[]): NonNullable<KnownSecrets["aliases"]> {
+  const aliases = new Map<string, ReadonlySet<string>>();
+  for (const { entry, previousAddress } of differences) {
+    if (previousAddress === undefined) continue;
+    const all = new Set([entry.address, previousAddress].flatMap((each) => [...(aliases.get(each) ?? [each])]));
+    for (const address of all) aliases.set(address, all);
+  }
+  return aliases;
 }
 
 function remoteSecrets({ stateReads }: Project): readonly unknown[] {

@@ -1,13 +1,19 @@
+import { once } from "@landform/diagnostics";
 import { decodeRecord, type MarksRecord } from "@landform/plan/marks";
 import { contentsOf, noContents, type StateContents } from "@landform/plan/state-view";
-import { type HistoryResult, historyProblem, type StateFile } from "@landform/state";
+import {
+  type HistoryResult,
+  historyProblem,
+  type StateFile,
+  type StateHistory,
+  type StoredVersion,
+} from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
 import { readPushedState } from "../operations/push-state.js";
 import type { Project } from "../project.js";
-import type { History, Version } from "../state/local-history.js";
 import type { StateSession } from "../state/state-session.js";
 
-export interface ReadVersion extends Version {
+export interface ReadVersion extends StoredVersion {
   /** Undefined if it is unreadable. */
   readonly contents: StateContents | undefined;
   /** Set if it was read from a snapshot. */
@@ -20,47 +26,56 @@ export interface ReadVersion extends Version {
 export class VersionReader {
   readonly project: Project;
   readonly session: StateSession;
-  readonly history: History;
-  /** The stored state, or the newest readable version if that is damaged or missing. */
-  readonly current: ReadVersion & { readonly contents: StateContents };
+  readonly history: StateHistory;
+  /** Makes the secrets of other states known to the project, once. Only a viewer needs them. */
+  readonly findSecrets: () => Promise<void>;
   readonly progress = { versions: 0, bytes: 0 };
   readonly #record: MarksRecord;
   readonly #serials = new Map<string, Promise<HistoryResult<number | undefined>>>();
+  #current: (ReadVersion & { readonly contents: StateContents }) | undefined;
 
-  constructor(project: Project, session: StateSession) {
+  constructor(project: Project, session: StateSession, findSecrets = async (): Promise<void> => {}) {
+    this.findSecrets = once(findSecrets);
     this.project = project;
     this.session = session;
     this.history = session.history ?? noHistory(backendBlock(project)?.type ?? "local");
     this.#record = decodeRecord(session.marks.text);
-    const { latest, lastReadable, manager } = session;
+  }
+
+  /** The stored state, or the newest readable version if that is damaged or missing. */
+  get current(): ReadVersion & { readonly contents: StateContents } {
+    const { latest, lastReadable, manager } = this.session;
     const stored = { id: "current", size: manager.storedBytes, serial: latest?.serial };
-    this.current = { ...(lastReadable?.version ?? stored), contents: this.#contentsOf(latest) };
+    this.#current ??= { ...(lastReadable?.version ?? stored), contents: this.#contentsOf(latest) };
+    return this.#current;
   }
 
   /** The value is undefined if there is no such version. */
-  async read(version: Version): Promise<HistoryResult<ReadVersion | undefined>> {
+  async read(version: StoredVersion): Promise<HistoryResult<ReadVersion | undefined>> {
+    if (version.isDeletion === true) return { kind: "done", value: { ...version, contents: noContents } };
     const read = await this.history.read(version.id);
+    if (read.kind === "unreadable")
+      return { kind: "done", value: { ...version, contents: undefined, unreadable: oneLine(read.problem.detail) } };
     if (read.kind !== "done") return read;
     return { kind: "done", value: read.value && (await this.decode(version, read.value)) };
   }
 
-  async serialOf({ id, serial }: Version): Promise<HistoryResult<number | undefined>> {
+  async serialOf({ id, serial }: StoredVersion): Promise<HistoryResult<number | undefined>> {
     if (serial !== undefined) return { kind: "done", value: serial };
     return this.#serials.getOrInsertComputed(id, () =>
       this.history.serialOf(id).finally(() => this.progress.versions++),
     );
   }
 
-  async decode({ id, time, serial }: Version, bytes: Uint8Array): Promise<ReadVersion> {
+  async decode({ id, time, notBefore, serial }: StoredVersion, bytes: Uint8Array): Promise<ReadVersion> {
     this.progress.versions++;
     this.progress.bytes += bytes.length;
-    const version = { id, time, size: bytes.length, serial };
+    const version = { id, time, notBefore, size: bytes.length, serial };
     // Some tools store an empty object when they create a workspace.
     if (bytes.length === 0) return { ...version, contents: noContents };
     // A pulled file, or a version from before the state was encrypted, is plain text.
     const read = await readPushedState(this.project, bytes);
-    if (read.kind !== "read")
-      return { ...version, contents: undefined, unreadable: read.message.replace(/\s*\n(?:- )?/g, " ") };
+    if (read.kind !== "read") return { ...version, contents: undefined, unreadable: oneLine(read.message) };
     return { ...version, serial: read.file.serial, file: read.file, contents: this.#contentsOf(read.file) };
   }
 
@@ -69,7 +84,11 @@ export class VersionReader {
   }
 }
 
-function noHistory(backend: string): History {
+function oneLine(text: string): string {
+  return text.replace(/\s*\n(?:- )?/g, " ");
+}
+
+function noHistory(backend: string): StateHistory {
   const problem = historyProblem(
     "unsupported",
     `The "${backend}" backend gives no earlier versions of this state.`,

@@ -7,7 +7,7 @@ import { formatStateFile, type State, StateManager, statesEqual, unknownCreatesI
 import { readOnlyRefusal, writeInPlace } from "@landform/system";
 import type { JournalTarget } from "../state/find-journal.js";
 import { type HeldLock, lockLost } from "../state/held-lock.js";
-import { withNotes } from "../state/writer.js";
+import { noteOf, withNotes } from "../state/writer.js";
 import { copyMarks } from "./copy-marks.js";
 import { deleteMigratedCopies, type MigratedFrom } from "./left-copies.js";
 import { lockAndRecover, type MigrationAccess, type OpenedState } from "./migration-lock.js";
@@ -174,7 +174,12 @@ export async function openState(
   const { value: store, diagnostics } = await backend.open(workspace);
   if (store === undefined) return diagnostics.map((problem) => notLoaded(problem, type));
   const writer = await findWriter?.(store);
-  const manager = new StateManager(withNotes(store, writer), dialect, log, encryption);
+  const manager = new StateManager(
+    withNotes(store, () => writer && noteOf(writer)),
+    dialect,
+    log,
+    encryption,
+  );
   const problems = await manager.refresh();
   return hasErrors(problems) ? problems.map((problem) => notLoaded(problem, type)) : { store, manager, writer };
 }

@@ -1,7 +1,6 @@
-import type { HistoryEntry, StateManager, StateStore } from "@landform/state";
+import type { HistoryEntry, StateHistory, StateManager, StateStore } from "@landform/state";
 import type { StateCopy } from "./copy-history.js";
 import { lifetimeMs } from "./copy-retention.js";
-import type { History } from "./local-history.js";
 
 /** A bucket's version that holds what a session is about to replace. */
 export interface KeptVersion {
@@ -39,7 +38,7 @@ function keptVersion(id: string | undefined, { history }: StateStore, manager: S
   return { id, isKept };
 }
 
-async function newestId(history: History): Promise<string | undefined> {
+async function newestId(history: StateHistory): Promise<string | undefined> {
   for await (const listed of history.versions()) return listed.kind === "done" ? listed.value.id : undefined;
   return undefined;
 }
@@ -59,11 +58,12 @@ export async function editedVersions({ history, versions }: StateStore, count: n
   const entries: HistoryEntry[] = [];
   for await (const listed of history.entries()) {
     if (listed.kind !== "done" || entries.push(listed.value) > count) break;
-    if (Date.now() - listed.value.versions[0].time.getTime() > lifetimeMs) break;
+    const { time } = listed.value.versions[0];
+    if (time !== undefined && Date.now() - time.getTime() > lifetimeMs) break;
   }
   return entries.flatMap(({ author, versions: [{ time }] }, index) => {
     const id = entries[index + 1]?.versions[0].id;
     if (id === undefined || author?.command === undefined || !editCommands.has(author.command)) return [];
-    return { id, operation: author.command, who: author.user, created: time.toISOString() };
+    return { id, operation: author.command, who: author.user, created: time?.toISOString() ?? "" };
   });
 }

@@ -1,11 +1,10 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf, type Dialect } from "@landform/dialect";
-import { isDamage, type StateFile, type StateManager } from "@landform/state";
-import type { History, Version } from "./local-history.js";
+import { isDamage, type StateFile, type StateHistory, type StateManager, type StoredVersion } from "@landform/state";
 
 /** The version that stands in for a state which is damaged or missing. */
 export interface LastReadable {
-  readonly version: Version;
+  readonly version: StoredVersion;
   readonly file: StateFile;
 }
 
@@ -14,7 +13,7 @@ export interface LastReadable {
  * which its next use reports.
  */
 export async function findLastReadable(
-  history: History | undefined,
+  history: StateHistory | undefined,
   manager: StateManager,
   counts: (file: StateFile) => boolean = () => true,
 ): Promise<LastReadable | undefined> {
@@ -22,6 +21,7 @@ export async function findLastReadable(
   for await (const listed of history.versions()) {
     if (listed.kind !== "done") return undefined;
     const read = await history.read(listed.value.id);
+    if (read.kind === "unreadable") continue;
     if (read.kind !== "done") return undefined;
     const { value: bytes } = read;
     if (bytes === undefined || (manager.damage && Buffer.compare(bytes, manager.damage.bytes) === 0)) continue;

@@ -4,6 +4,7 @@ import {
   mayHaveCreated,
   type OpenOperation,
   type StateManager,
+  type StateStore,
   snapshotDigest,
   statesEqual,
   unknownCreatesIn,
@@ -22,6 +23,7 @@ import { createsToRecord } from "./unknown-creates.js";
 export interface Recovery extends JournalPlaces {
   /** The server ends the lock of a suspended run, so nobody has confirmed that the interrupted run is dead. */
   readonly locksEndWithConnection?: boolean;
+  readonly notePlace?: StateStore["notePlace"];
   /** The caller goes on if the state cannot be written. */
   readonly isDispensable?: boolean;
   /** The state of this workspace is about to be migrated. Only journal files can follow it. */
@@ -153,15 +155,16 @@ function store(
   const { remains, position, batches } = proven;
   const { manager, isDispensable = false } = recovery;
   // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
-  const lineage = (remains.local ?? remains.stored?.batches[0])?.start.lineage;
+  const { lineage, note } = (remains.local ?? remains.stored?.batches[0])?.start ?? {};
   if (!manager.exists && lineage) manager.replace({ ...manager.file(), lineage });
   takeState({ ...proven, state: withUnknownCreates(proven.state, unresolved) }, recovery);
-  if (remains.id !== undefined) {
+  // Where notes are kept in locks, only this mark keeps the history from crediting the changes to the present run.
+  if (remains.id !== undefined || (note !== undefined && recovery.notePlace === "lock")) {
     const serial = manager.serial + 1;
     const reflects = { position, batches, digest: snapshotDigest({ ...manager.file(), serial }) };
-    manager.setJournal({ recovered: { run: remains.id, serial, reflects } });
+    manager.setJournal({ recovered: { run: runName(remains), serial, ...(note && { note }), reflects } });
   }
-  return manager.persist({ raisesSerial: true, isDispensable });
+  return manager.persist({ raisesSerial: true, isDispensable, note: note ?? "" });
 }
 
 function markOf({ remains, position }: ProvenRun): string {

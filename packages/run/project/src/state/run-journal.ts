@@ -13,6 +13,7 @@ import {
   type ObjectChange,
   type OpenOperation,
   type ProviderOperation,
+  removesObject,
   type SideObjects,
   type State,
   type StateFile,
@@ -45,6 +46,10 @@ export interface RunJournalOptions extends Pick<BatchSource, "triedDeletion"> {
   readonly dialect: Dialect;
   readonly settings: RecoverySettings;
   readonly notify: Notify;
+  /** The run's encoded `WriterNote`. */
+  readonly note?: string | undefined;
+  /** Called before the state loses a managed object. */
+  readonly onRemoval?: () => void;
 }
 
 /** With rarer snapshots, operations must not wait for one. */
@@ -94,6 +99,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   constructor(options: RunJournalOptions) {
     const { manager, priorState, target, isRemote, isRateLimited, sideObjects, snapshots, lock, cipher, settings } =
       options;
+    const { note } = options;
     this.#options = options;
     this.#earlier = manager.journal;
     const { lineage, serial, state } = manager.file();
@@ -101,7 +107,14 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     this.#position = moves.length;
     const travels = isRemote && settings.remoteJournal !== "off" && snapshots.isAllowed;
     const digest = manager.stored && snapshotDigest(manager.stored);
-    const start: StartRecord = { kind: "start", lineage, serial, digest, ...(travels && { run: this.#id }) };
+    const start: StartRecord = {
+      kind: "start",
+      lineage,
+      serial,
+      digest,
+      ...(travels && { run: this.#id }),
+      ...(note && { note }),
+    };
     manager.setRun(this.#id);
     // On a server that limits requests, the snapshot that names a change has confirmed the lock.
     const check = isRemote && !(isRateLimited && travels) ? createLockCheck(lock, manager) : undefined;
@@ -251,6 +264,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const { target, dialect } = this.#options;
     if (target !== undefined && !this.#hasRecorded && !this.#isEnded) retireJournals(target, dialect);
     this.#hasRecorded = true;
+    if (removesObject(record)) this.#options.onRemoval?.();
     if (record.kind !== "end") this.#position++;
     this.#file?.append(record);
     this.#addToBatch(record);

@@ -142,6 +142,7 @@ export class SessionRecovery {
       batches,
       target,
       isFileInUse: this.isFileInUse,
+      notePlace: store.notePlace,
       locksEndWithConnection: store.locking?.endsWithConnection === true,
       dialect: project.dialect,
       encryption: encryption.journal,

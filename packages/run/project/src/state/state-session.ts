@@ -6,6 +6,7 @@ import {
   overrideStore,
   type State,
   type StateFile,
+  type StateHistory,
   StateManager,
   type StateStore,
   type StateUse,
@@ -24,7 +25,7 @@ import { unreadJournal } from "./interrupted-run.js";
 import { batchesIn, listBatches } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
 import { findLastReadable, type LastReadable, withRestoreAdvice } from "./last-readable.js";
-import { type History, localHistory } from "./local-history.js";
+import { localHistory } from "./local-history.js";
 import { marksFile } from "./marks-store.js";
 import { type OpenedStore, openStore, usableEncryption } from "./open-store.js";
 import type { RecoveredState, Recovery } from "./recover-state.js";
@@ -38,7 +39,7 @@ import { SessionRecovery } from "./session-recovery.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
 import { mayWrite, readOnlyOptions, type StateOptions } from "./state-options.js";
 import type { UnknownCreate } from "./unknown-creates.js";
-import { findWriter, jobOfLock, type Writer, withNotes } from "./writer.js";
+import { countObjects, findWriter, jobOfLock, noteOf, type Writer, withNotes } from "./writer.js";
 
 interface SessionParts extends OpenedStore {
   readonly project: Project;
@@ -83,11 +84,13 @@ export class StateSession {
   #unusable: readonly Diagnostic[] = [];
   /** The last call of `save` since the current apply began. It follows all earlier ones. */
   #saving: Promise<SavedState> | undefined;
+  /** Whether the state has kept all its objects through this session's applies. Undefined before the first one. */
+  #deletesNothing: boolean | undefined;
   #isClosed = false;
 
   private constructor(parts: SessionParts, notices: Diagnostic[]) {
     const { project, options, settings, encryption, target, writer } = parts;
-    const store = withNotes(parts.store, writer, () => this.#lock?.id);
+    const store = withNotes(parts.store, () => writer && noteOf(writer, this.#lock?.id, this.#deletesNothing));
     const { dialect, log } = project;
     this.#parts = parts;
     this.writer = writer;
@@ -178,7 +181,7 @@ export class StateSession {
   }
 
   /** The versions that the backend keeps, or the files of a local state. Undefined if there is neither. */
-  get history(): History | undefined {
+  get history(): StateHistory | undefined {
     const { project, store, stateFile } = this.#parts;
     if (store.history !== undefined || stateFile === undefined) return store.history;
     return localHistory({ stateFile, directory: project.directory }, this.copies.history, this.manager);
@@ -248,7 +251,13 @@ export class StateSession {
   startApply(priorState: State): ApplyJournal | undefined {
     this.#saving = undefined;
     this.#recovery.forgetJournals();
+    this.#deletesNothing =
+      this.#deletesNothing !== false && countObjects(priorState) >= countObjects(this.manager.state);
     this.#journal = new RunJournal({
+      note: this.writer && noteOf(this.writer, this.#lock?.id),
+      onRemoval: () => {
+        this.#deletesNothing = false;
+      },
       manager: this.manager,
       snapshots: this.#snapshots,
       priorState,

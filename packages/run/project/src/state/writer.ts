@@ -3,7 +3,7 @@ import { isConfigurationFile } from "@landform/analysis";
 import { newLockInfo } from "@landform/backends";
 import { isAutoVariablesFile } from "@landform/config";
 import type { Checkout } from "@landform/plan";
-import { encodeNote, type LockJob, overrideStore, type StateStore } from "@landform/state";
+import { encodeNote, type LockJob, overrideStore, type State, type StateStore } from "@landform/state";
 import { type CiJob, findCiJob, findGitTop, isWithin, type ProcessEnvironment, runGit } from "@landform/system";
 import type { Project } from "../project.js";
 import { declinesRecovery } from "./recovery-settings.js";
@@ -46,20 +46,25 @@ export function jobOfLock(env: ProcessEnvironment, writer: Writer | undefined): 
   return { ...job, commit: writer?.checkout?.commit ?? job?.commit };
 }
 
-export function noteOf({ id, user, command, checkout, job }: Writer, lockId = id): string {
-  return encodeNote({ run: lockId, user, command, ...checkout, jobUrl: job?.url, actor: job?.actor });
+export function noteOf({ id, user, command, checkout, job }: Writer, lockId = id, deletesNothing = false): string {
+  return encodeNote({ run: lockId, user, command, ...checkout, jobUrl: job?.url, actor: job?.actor, deletesNothing });
 }
 
-/** `store`, whose writes carry the note if it keeps one in metadata. */
-export function withNotes(
-  store: StateStore,
-  writer: Writer | undefined,
-  lockId?: () => string | undefined,
-): StateStore {
-  if (writer === undefined || store.notePlace !== "metadata") return store;
+/** `store`, whose writes carry the note if it keeps one in metadata. A recovery brings the note of the interrupted run. */
+export function withNotes(store: StateStore, note: () => string | undefined): StateStore {
+  if (store.notePlace !== "metadata") return store;
   return overrideStore(store, {
-    write: (snapshot, details) => store.write(snapshot, details && { ...details, note: noteOf(writer, lockId?.()) }),
+    write: (snapshot, details) =>
+      store.write(snapshot, details && { ...details, note: (details.note ?? note()) || undefined }),
   });
+}
+
+/** The managed objects. A move keeps their number, and a refresh that finds one gone lowers it. */
+export function countObjects({ resources }: State): number {
+  return resources
+    .values()
+    .flatMap(({ resource, instances }) => (resource.mode === "managed" ? instances.values() : []))
+    .reduce((count, { current, deposed }) => count + Number(current !== undefined) + deposed.size, 0);
 }
 
 /** A job's image may lack Git. */

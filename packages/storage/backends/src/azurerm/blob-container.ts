@@ -1,9 +1,15 @@
 import { createHash } from "node:crypto";
 import type { Log } from "@landform/diagnostics";
 import { rootNameOf, textsOf } from "@landform/http";
-import type { StoreResult } from "@landform/state";
+import type { LockInfo, StoreResult } from "@landform/state";
 import { type RestAnswer, RestClient, type Send } from "../object-storage/rest-client.js";
-import { contentOf, noContentStatuses, rangeOf, unsupportedStatuses } from "../object-storage/rest-versions.js";
+import {
+  contentOf,
+  noContentStatuses,
+  rangeOf,
+  unsupportedStatuses,
+  withVersionProblem,
+} from "../object-storage/rest-versions.js";
 import {
   absent,
   allPages,
@@ -16,7 +22,14 @@ import {
 } from "../object-storage/storage.js";
 import type { BucketResult, VersionContent } from "../object-storage/versioned-bucket.js";
 import type { Patience } from "../patience.js";
-import { type BlobVersion, oldestFirst, readBlobVersions, versionQuery } from "./blob-versions.js";
+import {
+  type BlobVersion,
+  lockMetadataName,
+  oldestFirst,
+  parseLockMetadata,
+  readBlobVersions,
+  versionQuery,
+} from "./blob-versions.js";
 
 /** By lower-case name. */
 export type BlobHeaders = Readonly<Record<string, string>>;
@@ -121,11 +134,11 @@ export class BlobContainer {
   }
 
   /** The versions and snapshots of a blob, oldest first. The service lists them that way too, so all pages are needed. */
-  async versions(name: string): Promise<BucketResult<readonly BlobVersion[]>> {
+  async versions(name: string, include = "metadata,snapshots,versions"): Promise<BucketResult<readonly BlobVersion[]>> {
     const found: BlobVersion[] = [];
     let marker = "";
     do {
-      const url = this.#listUrl(name, marker, "&include=metadata,snapshots,versions");
+      const url = this.#listUrl(name, marker, `&include=${include}`);
       const result = await this.#client.call({ url }, [400, 409, ...unsupportedStatuses]);
       if (result.kind !== "done") return result;
       if (result.value.status >= 300)
@@ -139,11 +152,22 @@ export class BlobContainer {
     return done(oldestFirst(found));
   }
 
-  async getVersion(name: string, id: string, firstBytes?: number): Promise<StoreResult<VersionContent | undefined>> {
+  async getVersion(name: string, id: string, firstBytes?: number): Promise<BucketResult<VersionContent | undefined>> {
     const query = versionQuery(id);
     if (query === undefined) return done(undefined);
     const request = { url: this.#blobUrl(name, query), headers: { ...this.#readKey, ...rangeOf(firstBytes) } };
-    return mapResult(await this.#client.call(request, noContentStatuses), (answer) => contentOf(answer));
+    const result = await this.#client.call(request, noContentStatuses);
+    return withVersionProblem(mapResult(result, (answer) => contentOf(answer)));
+  }
+
+  /** The lock that a version describes. A customer's key encrypts the metadata too, so only a request with it gets that. */
+  async lockOn(name: string, { id, lock }: BlobVersion): Promise<BucketResult<LockInfo | undefined>> {
+    if (lock !== undefined || this.#readKey["x-ms-encryption-key"] === undefined) return done(lock);
+    const request = { url: this.#blobUrl(name, versionQuery(id)), method: "HEAD", headers: this.#readKey } as const;
+    const result = withVersionProblem(await this.#client.call(request, [404]));
+    if (result.kind === "unreadable") return done(undefined);
+    if (result.kind !== "done") return result;
+    return done(parseLockMetadata(result.value.headers.get(`x-ms-meta-${lockMetadataName}`)));
   }
 
   failure(name: string, answer: RestAnswer): Failure {

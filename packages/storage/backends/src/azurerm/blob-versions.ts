@@ -12,7 +12,10 @@ export interface BlobVersion extends ObjectVersion {
   readonly kind: "version" | "snapshot" | "current";
   /** Of a snapshot. */
   readonly takenAt?: Date;
-  /** What its metadata describes. */
+  /** It is the blob's live version. */
+  readonly isLive: boolean;
+  readonly isSoftDeleted: boolean;
+  /** What its metadata describes. A listing leaves that out if the blob has a customer's key. */
   readonly lock: LockInfo | undefined;
 }
 
@@ -37,11 +40,13 @@ function readBlobVersion(texts: ReadonlyMap<string, string>): BlobVersion {
     size: Number(texts.get("Properties/Content-Length")),
     digest: texts.get("Properties/Content-MD5"),
     lock: parseLockMetadata(description),
+    isLive: texts.get("IsCurrentVersion") === "true",
+    isSoftDeleted: texts.get("Deleted") === "true",
   };
   const [snapshot, version] = [texts.get("Snapshot"), texts.get("VersionId")];
   if (snapshot) return { ...common, kind: "snapshot", id: snapshotPrefix + snapshot, takenAt: new Date(snapshot) };
   if (version) return { ...common, kind: "version", id: version, time: new Date(version) };
-  return { ...common, kind: "current", id: "current" };
+  return { ...common, kind: "current", id: "current", isLive: !common.isSoftDeleted };
 }
 
 /** Snapshots and versions are named by their times, which have seven decimals and so sort as text, and before `current`. */

@@ -121,6 +121,15 @@ export class GcsBucket {
     );
   }
 
+  /** The generations of an object that are soft-deleted, in any order. They cannot be read. */
+  async softDeletedGenerations(name: string): Promise<StoreResult<readonly ObjectVersion[]>> {
+    const fields = "nextPageToken,items(name,generation,size,timeCreated,softDeleteTime)";
+    // A server that does not know the parameter lists the live objects.
+    return mapResult(await this.#items({ prefix: name, softDeleted: "true", fields }), (items) =>
+      items.filter((item) => textAt(item, "name") === name && textAt(item, "softDeleteTime") !== "").map(generationOf),
+    );
+  }
+
   /** The value is undefined if the object has no such generation. */
   async getGeneration(
     name: string,

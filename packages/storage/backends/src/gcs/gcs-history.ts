@@ -1,7 +1,8 @@
 import type { StateHistory } from "@landform/state";
 import { bucketHistory } from "../history/bucket-history.js";
+import { withVersionProblem } from "../object-storage/rest-versions.js";
 import { done, mapResult } from "../object-storage/storage.js";
-import type { VersionedObject } from "../object-storage/versioned-bucket.js";
+import type { ObjectVersion, VersionedObject } from "../object-storage/versioned-bucket.js";
 import type { GcsBucket, GcsEncryption } from "./gcs-bucket.js";
 
 /** The generations of the state `name`, and of its lock. */
@@ -10,6 +11,7 @@ export function gcsHistory(bucket: GcsBucket, name: string, lockName: string, en
   const list: VersionedObject["list"] = async (token) => {
     const page = await state.list(token);
     if (page.kind !== "done" || page.value.items.length !== 1) return page;
+    if (page.value.items[0]?.endTime !== undefined) return page;
     // An old lock shows that versions are kept. Few users of a bucket may read its settings.
     const locks = await bucket.generations(lockName);
     if (locks.kind === "done" && locks.value.some(({ endTime }) => endTime !== undefined)) return page;
@@ -27,6 +29,13 @@ export function gcsHistory(bucket: GcsBucket, name: string, lockName: string, en
       unversioned: `If the bucket's versioning is off, turn it on. The history then starts with the next write:\n  gcloud storage buckets update ${bucket.location("")} --versioning`,
       unsupported: "For a history, move the state to a bucket that keeps versions.",
     },
+    softDeleted: {
+      async list() {
+        const found = await bucket.softDeletedGenerations(name);
+        return found.kind === "done" ? newestFirst(found.value) : [];
+      },
+      cure: `Restoring one replaces the live state without a lock, so stop all runs and save that state first:\n  gcloud storage restore '${bucket.location(name)}#GENERATION'`,
+    },
   });
 }
 
@@ -35,12 +44,17 @@ function versionedObject(bucket: GcsBucket, name: string, encryption: GcsEncrypt
     // The service lists the oldest generation first, so the newest needs every page.
     list: async () =>
       mapResult(await bucket.generations(name), (generations) => ({
-        items: generations.toSorted((a, b) => b.time.getTime() - a.time.getTime() || Number(b.id) - Number(a.id)),
+        items: newestFirst(generations),
         next: "",
       })),
     async read(id, firstBytes) {
       if (!/^[1-9]\d{0,17}$/.test(id)) return done(undefined);
-      return mapResult(await bucket.getGeneration(name, id, encryption, firstBytes), (data) => data && { data });
+      const result = await bucket.getGeneration(name, id, encryption, firstBytes);
+      return withVersionProblem(mapResult(result, (data) => data && { data }));
     },
   };
+}
+
+function newestFirst(generations: readonly ObjectVersion[]): readonly ObjectVersion[] {
+  return generations.toSorted((a, b) => b.time.getTime() - a.time.getTime() || Number(b.id) - Number(a.id));
 }

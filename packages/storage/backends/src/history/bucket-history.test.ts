@@ -16,8 +16,8 @@ function objectOf(versions, requests) {
     },
     async read(id, firstBytes) {
       requests.push(firstBytes ? "head" : "read");
-      const { text, note } = listed.find((each) => each.id === id);
-      return done({ data: Buffer.from(text), note });
+      const { text, note, problem } = listed.find((each) => each.id === id) ?? {};
+      return problem ?? done(text && { data: Buffer.from(text), note });
     },
   };
 }
@@ -54,6 +54,8 @@ async function rows(history, most = Number.POSITIVE_INFINITY) {
 
 describe("entries", () => {
   const kms = (version, digest) => ({ ...version, digest });
+  const ended = (version, at) => ({ ...version, endTime: new Date(at * 1000) });
+  const archived = { problem: { kind: "unreadable", message: "archived" } };
   it.each([
     ["folds by note", [write(1, 1, "a"), write(900, 2, "a"), write(900, 3, "b")], [], ["v3 b", "v2,v1 a"]],
     [
@@ -92,6 +94,30 @@ describe("entries", () => {
       ["v3 b", "v2,v1 a"],
     ],
     [
+      "lists a deletion once, and without an author",
+      [write(1, 1, "a"), { at: 2, isDeletion: true }, { at: 3, isDeletion: true }, write(4, 2, "a")],
+      [lock(1, 9, "a")],
+      ["v4 a", "v2 nobody", "v1 a"],
+    ],
+    [
+      "finds deletions without markers",
+      [ended(write(1, 1, "a"), 2), ended(write(2, 2, "b"), 3), ended(write(4, 1, "c"), 5)],
+      [],
+      ["v3-deleted nobody", "v3 c", "v2-deleted nobody", "v2 b", "v1 a"],
+    ],
+    [
+      "credits nobody across a removed version",
+      [ended(write(1, 1, "a"), 2), write(3, 3, "c")],
+      [],
+      ["v2 The history has a gap", "v1 a"],
+    ],
+    [
+      "goes on past an unreadable version, and names its lock",
+      [write(1, 1, "a"), write(3, 2, "b", archived), write(5, 3, "c")],
+      [lock(2, 4, "b")],
+      ["v3 c", "v2 b", "v1 a"],
+    ],
+    [
       "warns of suspended versioning",
       [write(1, 1, "a"), write(2, 9, "b", { id: "null" })],
       [],
@@ -121,6 +147,26 @@ describe("entries", () => {
     const state = { list: async () => ({ kind, message: "no" }) };
     expect(await rows(historyOf([], [], { state }).history)).toEqual([`${kind}: b/key: no\n\n${cure}`]);
   });
+
+  it("only lists if nothing has happened since a time", async () => {
+    const { history, requests } = historyOf([write(1, 1, "a"), write(2, 2, "b")]);
+    expect([await Array.fromAsync(history.entries(new Date(3000))), requests]).toEqual([[], ["list"]]);
+  });
+
+  it("reads a deletion as an empty state, and does not list it as a version", async () => {
+    const { history } = historyOf([write(1, 1), { at: 2, isDeletion: true }]);
+    expect([await history.read("v2"), await history.read("v3")]).toEqual([done(new Uint8Array()), done(undefined)]);
+    expect(await Array.fromAsync(history.versions())).toMatchObject([{ value: { id: "v1" } }]);
+  });
+
+  it.each([{ kind: "unversioned", message: "no" }, done({ items: [], next: "" })])(
+    "names soft-deleted versions after the listing %j",
+    async (page) => {
+      const softDeleted = { list: async () => [{ id: "77", time: new Date(0), size: 9 }], cure: "Undelete it." };
+      const { history } = historyOf([], [], { state: { list: async () => page }, softDeleted });
+      expect(await rows(history)).toEqual([expect.stringMatching(/^unversioned: .*\n {2}77, .*\nUndelete it/)]);
+    },
+  );
 
   it("goes on with a warning if only the locks are denied", async () => {
     const lock = { list: async () => ({ kind: "denied", message: "no" }) };

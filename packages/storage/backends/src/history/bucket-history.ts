@@ -1,54 +1,41 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import {
-  type Author,
   decodeNote,
   type HistoryProblem,
   type HistoryResult,
-  historyProblem,
-  type LockInfo,
   type StateHistory,
   type StoredVersion,
 } from "@landform/state";
 import { done } from "../object-storage/storage.js";
-import type {
-  BucketFailure,
-  BucketResult,
-  ObjectVersion,
-  VersionedBucket,
-} from "../object-storage/versioned-bucket.js";
+import type { BucketResult, ObjectVersion, VersionedBucket } from "../object-storage/versioned-bucket.js";
+import { deletionBetween, deletionOfMarker, lacksVersionsBetween } from "./deletions.js";
+import { describeSoftDeleted, explain, explainListing, softDeletedProblem } from "./explain-problems.js";
 import { foldByRun, type Write } from "./fold-by-run.js";
 import { authorOfLock, mayWrite } from "./lock-author.js";
 import { OldLocks } from "./old-locks.js";
+import { type Head, readHead } from "./version-head.js";
 import { VersionList } from "./version-list.js";
 
 /** The history of a state in a bucket that keeps versions. Creating it makes no request. */
 export function bucketHistory(bucket: VersionedBucket): StateHistory {
   return {
-    entries: () => foldByRun(new BucketReader(bucket).writes()),
+    entries: (since) => foldByRun(new BucketReader(bucket).writes(since)),
     versions: () => new BucketReader(bucket).versions(),
     async serialOf(id) {
-      const head = await readHead(bucket, id);
+      const head = await readHead(bucket.state, id);
       return head.kind === "done" ? { kind: "done", value: head.value.serial } : explain(bucket, head);
     },
     async read(id) {
       const content = await bucket.state.read(id);
-      return content.kind === "done" ? { kind: "done", value: content.value?.data } : explain(bucket, content);
+      if (content.kind !== "done") return explain(bucket, content);
+      const isDeletion = content.value === undefined && (await new BucketReader(bucket).isDeletion(id));
+      return { kind: "done", value: isDeletion ? new Uint8Array() : content.value?.data };
     },
+    softDeleted: () => describeSoftDeleted(bucket),
   };
 }
 
-/** What a ranged read tells about a version. */
-interface Head {
-  readonly serial?: number | undefined;
-  readonly note?: string | undefined;
-  readonly lock?: LockInfo | undefined;
-}
-
-interface Writer {
-  readonly run?: string;
-  readonly author?: Author;
-  readonly warning?: Diagnostic;
-}
+type Writer = Omit<Write, "version">;
 
 /** One pass over the versions, which makes no request twice. */
 class BucketReader {
@@ -69,40 +56,79 @@ class BucketReader {
   async *versions(): AsyncIterable<HistoryResult<StoredVersion>> {
     for (let index = 0; ; index++) {
       const found = await this.#versions.at(index);
-      if (found.kind !== "done") return yield explain(this.#bucket, found);
-      if (found.value === undefined) return;
+      if (found.kind !== "done") return yield await explainListing(this.#bucket, found);
+      if (found.value === undefined) return yield* this.#end();
       const { id, time, size, isDeletion } = found.value;
       if (isDeletion !== true) yield { kind: "done", value: { id, time, size } };
     }
   }
 
-  async *writes(): AsyncIterable<HistoryResult<Write>> {
+  async *writes(since: Date | undefined): AsyncIterable<HistoryResult<Write>> {
     for (let index = 0; ; index++) {
       const older = await this.#versions.at(index + 1);
-      if (older.kind !== "done") return yield explain(this.#bucket, older);
+      if (older.kind !== "done") return yield await explainListing(this.#bucket, older);
       const version = this.#versions.listed[index];
-      if (version === undefined) return;
-      // A repeated request stores the same content again, and so does a lock in the state's metadata.
-      if (version.isDeletion === true || isSameContent(version, older.value)) continue;
-      const head = await this.#head(version);
-      if (head.kind !== "done") return yield explain(this.#bucket, head);
-      const writer = await this.#writer(index, version, head.value);
-      if (writer.kind !== "done") return yield explain(this.#bucket, writer);
-      const { id, time, size } = version;
-      yield { kind: "done", value: { version: { id, time, size, serial: head.value.serial }, ...writer.value } };
+      if (version === undefined) return yield* this.#end();
+      if (index === 0 && since !== undefined && isOlder(version, since)) return;
+      const lastDeletion = index === 0 ? deletionBetween(version, undefined) : undefined;
+      if (lastDeletion !== undefined) yield { kind: "done", value: { version: lastDeletion } };
+      const writes = await this.#writesAt(index, version, older.value);
+      if (writes.kind !== "done") return yield explain(this.#bucket, writes);
+      for (const value of writes.value) yield { kind: "done", value };
     }
   }
 
-  async #writer(index: number, version: ObjectVersion, head: Head): Promise<BucketResult<Writer>> {
+  /** False too if the versions cannot be listed. */
+  async isDeletion(id: string): Promise<boolean> {
+    for (let index = 0; ; index++) {
+      const found = await this.#versions.at(index);
+      if (found.kind !== "done" || found.value === undefined) return false;
+      if (found.value.id === id) return found.value.isDeletion === true;
+      if (deletionBetween(found.value, this.#versions.listed[index - 1])?.id === id) return true;
+    }
+  }
+
+  /** A state without any version may have been deleted. */
+  async *#end(): AsyncIterable<HistoryProblem> {
+    const problem = this.#versions.listed.length === 0 ? await softDeletedProblem(this.#bucket) : undefined;
+    if (problem !== undefined) yield problem;
+  }
+
+  /** What has happened since `older`, newest first: the write of `version`, and a deletion before it. */
+  async #writesAt(
+    index: number,
+    version: ObjectVersion,
+    older: ObjectVersion | undefined,
+  ): Promise<BucketResult<readonly Write[]>> {
+    if (version.isDeletion === true)
+      return done(older?.isDeletion === true ? [] : [{ version: deletionOfMarker(version) }]);
+    const deletion = deletionBetween(older, version);
+    // A repeated request stores the same content again, and so does a lock in the state's metadata.
+    if (deletion === undefined && isSameContent(version, older)) return done([]);
+    const head = await this.#head(version);
+    if (head.kind !== "done") return head;
+    const previous = await this.#head(older);
+    if (previous.kind !== "done") return previous;
+    const stored = { id: version.id, time: version.time, size: version.size, serial: head.value.serial };
     // While versioning is suspended, each write replaces the version "null", so its changes may be those of many runs.
-    if (version.id === "null" && index + 1 < this.#versions.listed.length) return done({ warning: suspension });
+    if (version.isUnversioned === true || (version.id === "null" && older !== undefined))
+      return done([{ version: stored, warning: suspension(version.id) }]);
+    const writer = await this.#writer(index, version, head.value);
+    if (writer.kind !== "done") return writer;
+    const write = { version: stored, ...writer.value };
+    if (deletion === undefined) return done([write]);
+    const lacksVersions = lacksVersionsBetween(previous.value, head.value, write.author);
+    return done(lacksVersions ? [{ version: stored, warning: removedVersions }] : [write, { version: deletion }]);
+  }
+
+  async #writer(index: number, version: ObjectVersion, head: Head): Promise<BucketResult<Writer>> {
     const isCopy = await this.#isCopy(index, version, head);
     if (isCopy.kind !== "done") return isCopy;
     if (isCopy.value) return done({});
     const note = decodeNote(head.note);
     if (note !== undefined) {
-      const { run, ...author } = note;
-      return done({ run, author: { source: "note", ...author } });
+      const { run, deletesNothing, ...author } = note;
+      return done({ run, deletesNothing, author: { source: "note", ...author } });
     }
     if (this.#lockWarning !== undefined) return done({ warning: this.#lockWarning });
     const held = head.lock ? done([head.lock]) : ((await this.#locks?.heldAt(version.time)) ?? done([]));
@@ -113,7 +139,8 @@ class BucketReader {
       return done({ warning: this.#lockWarning });
     }
     const locks = held.kind === "done" ? held.value : [];
-    const [lock, other] = locks.filter((each) => mayWrite(each) && !this.#notedRuns.has(each.id));
+    const hasNoNote = head.isUnreadable !== true;
+    const [lock, other] = locks.filter((each) => mayWrite(each) && !(hasNoNote && this.#notedRuns.has(each.id)));
     return done(lock === undefined || other !== undefined ? {} : { run: lock.id, author: authorOfLock(lock) });
   }
 
@@ -148,7 +175,7 @@ class BucketReader {
     if (version === undefined || version.isDeletion === true || version.size === 0) return done({});
     const known = this.#heads.get(version.id);
     if (known !== undefined) return done(known);
-    const head = await readHead(this.#bucket, version.id);
+    const head = await readHead(this.#bucket.state, version.id);
     if (head.kind !== "done") return head;
     this.#heads.set(version.id, head.value);
     const run = decodeNote(head.value.note)?.run;
@@ -157,29 +184,24 @@ class BucketReader {
   }
 }
 
-const suspension: Diagnostic = {
+function suspension(id: string): Diagnostic {
+  return {
+    severity: "warning",
+    summary: "The history has a gap",
+    detail: `The version "${id}" was written while the bucket's versioning was suspended, and may have replaced other writes. Keep versioning enabled.`,
+  };
+}
+
+const removedVersions: Diagnostic = {
   severity: "warning",
   summary: "The history has a gap",
-  detail:
-    'The version "null" was written while the bucket\'s versioning was suspended, and may have replaced other writes. Keep versioning enabled.',
+  detail: "Some versions are no longer kept. The entry after them has no author, because it includes their changes.",
 };
 
-/** A state begins with its serial, also when it is encrypted. */
-const headBytes = 512;
-
-async function readHead({ state }: VersionedBucket, id: string): Promise<BucketResult<Head>> {
-  const content = await state.read(id, headBytes);
-  if (content.kind !== "done") return content;
-  if (content.value === undefined) return done({});
-  const { data, note, lock } = content.value;
-  const serial = /"serial"\s*:\s*(\d+)\s*[,}]/.exec(Buffer.from(data.subarray(0, headBytes)).toString())?.[1];
-  return done({ serial: serial === undefined ? undefined : Number(serial), note, lock });
+function isOlder({ time, endTime = time, isUndated }: ObjectVersion, since: Date): boolean {
+  return isUndated !== true && endTime < since;
 }
 
 function isSameContent({ digest }: ObjectVersion, other: ObjectVersion | undefined): boolean {
   return Boolean(digest) && other?.isDeletion !== true && digest === other?.digest;
-}
-
-function explain({ location, cures }: VersionedBucket, { kind, message }: BucketFailure): HistoryProblem {
-  return historyProblem(kind, `${location}: ${message}`, ...(kind === "failed" ? [] : [cures[kind]]));
 }

@@ -18,9 +18,9 @@ export async function* foldByRun(
     }
     if (open !== undefined) yield { kind: "done", value: open.entry };
     if (write.kind !== "done") return yield write;
-    const { version, run, author, warning } = write.value;
+    const { version, run, ...facts } = write.value;
     const versions: [StoredVersion, ...StoredVersion[]] = [version];
-    const entry = { versions, author, warning };
+    const entry = { versions, ...facts };
     open = run ? { run, entry, versions } : undefined;
     if (open === undefined) yield { kind: "done", value: entry };
   }

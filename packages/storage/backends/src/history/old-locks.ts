@@ -37,6 +37,7 @@ export class OldLocks {
   async #lock(id: string): Promise<BucketResult<LockInfo | undefined>> {
     if (!this.#read.has(id)) {
       const content = await this.#object.read(id);
+      if (content.kind === "unreadable") return done(undefined);
       if (content.kind !== "done") return content;
       this.#read.set(id, content.value && parseLockInfoJson(Buffer.from(content.value.data).toString()));
     }

@@ -34,6 +34,27 @@ export function contentOf({ status, body, headers }: RestAnswer, noteHeader = ""
   return status < 300 ? { data: body, note: headers.get(noteHeader) } : undefined;
 }
 
+/** A status and the service's words for it, as `RestClient` reports them. */
+const problemsOfOneVersion = [
+  // Archived, on OSS and COS.
+  /: 403 InvalidObjectState\b/,
+  // Written with another key, or with one that is disabled.
+  /: 400 .*(?:encrypt|\bKMS|\bSSE)/is,
+  /: 403 (?:KeyVault|EncryptionScope|Blob\w*Encryption)/,
+  // A read has no conflict but with the version itself. Azure and Oracle answer so for archives, and Azure for keys.
+  /: 409\b/,
+];
+
+/** Tell a problem of the version that was read from a denial or an outage, which concern all versions. */
+export function withVersionProblem<T>(result: StoreResult<T>): BucketResult<T> {
+  if (result.kind === "done") return result;
+  const [words] = problemsOfOneVersion.flatMap((pattern) => {
+    const start = result.message.search(pattern);
+    return start < 0 ? [] : result.message.slice(start + 2);
+  });
+  return words === undefined ? result : { kind: "unreadable", message: words };
+}
+
 /** The versions of `key` on OSS or COS, which list them as S3 does. */
 export function xmlVersions(get: GetFromBucket, key: string, noteHeader: string): VersionedObject {
   return {
@@ -48,7 +69,7 @@ export function xmlVersions(get: GetFromBucket, key: string, noteHeader: string)
     },
     async read(id, firstBytes) {
       const result = await get(key, { query: { versionId: id }, range: rangeOf(firstBytes) }, noContentStatuses);
-      return result.kind === "done" ? done(contentOf(result.value, noteHeader)) : result;
+      return result.kind === "done" ? done(contentOf(result.value, noteHeader)) : withVersionProblem(result);
     },
   };
 }
@@ -58,7 +79,8 @@ const noId = "null";
 
 function readPage(page: string, key: string, isFirst: boolean): Awaited<ReturnType<VersionedObject["list"]>> {
   if (rootNameOf(page) !== "ListVersionsResult") return failed("the answer is not a list of versions");
-  const records = recordsOf(["Version", "DeleteMarker"], page).filter(({ texts }) => texts.get("Key") === key);
+  const listed = recordsOf(["Version", "DeleteMarker"], page);
+  const records = listed.filter(({ texts }) => texts.get("Key") === key);
   const items = records.map(
     ({ name, texts }): ObjectVersion => ({
       id: texts.get("VersionId") || noId,
@@ -69,9 +91,12 @@ function readPage(page: string, key: string, isFirst: boolean): Awaited<ReturnTy
     }),
   );
   // The key comes first of all that start with it, so its versions end where another key begins.
-  const goesOn = textsOf("IsTruncated", page)[0] === "true" && textsOf("NextKeyMarker", page)[0] === key;
+  const goesOn = textsOf("IsTruncated", page)[0] === "true" && records.length === listed.length;
   if (isFirst && !goesOn && items.length === 1 && items[0]?.id === noId) return onlyCurrent;
-  const markers = { "key-marker": key, "version-id-marker": textsOf("NextVersionIdMarker", page)[0] ?? "" };
+  const markers = {
+    "key-marker": textsOf("NextKeyMarker", page)[0] || key,
+    "version-id-marker": textsOf("NextVersionIdMarker", page)[0] ?? "",
+  };
   const sorted = newestFirst(items);
   return sorted.kind === "done"
     ? done({ items: sorted.value, next: goesOn ? `${new URLSearchParams(markers)}` : "" })

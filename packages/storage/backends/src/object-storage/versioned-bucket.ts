@@ -9,6 +9,15 @@ export interface VersionedBucket {
   readonly lock?: VersionedObject | undefined;
   /** What to do about each problem, in whole sentences. */
   readonly cures: Readonly<Record<"denied" | "unversioned" | "unsupported", string>>;
+  /** On a service with soft delete, which hides such versions from `state.list`. */
+  readonly softDeleted?: SoftDeleted | undefined;
+}
+
+interface SoftDeleted {
+  /** Newest first. Empty if the service refuses the listing. */
+  list(): Promise<readonly ObjectVersion[]>;
+  /** How to bring them back, in whole sentences. */
+  readonly cure: string;
 }
 
 export interface VersionedObject {
@@ -18,8 +27,9 @@ export interface VersionedObject {
   read(id: string, firstBytes?: number): Promise<BucketResult<VersionContent | undefined>>;
 }
 
+/** `unreadable` is a problem of the one version that was read. */
 export type BucketResult<T> =
-  StoreResult<T> | { readonly kind: "unversioned" | "unsupported"; readonly message: string };
+  StoreResult<T> | { readonly kind: "unversioned" | "unsupported" | "unreadable"; readonly message: string };
 
 export type BucketFailure = Exclude<BucketResult<never>, { kind: "done" }>;
 
@@ -36,6 +46,10 @@ export interface ObjectVersion {
   readonly digest?: string | undefined;
   /** A marker that says when the object was deleted. */
   readonly isDeletion?: boolean | undefined;
+  /** It happened at an unknown time after `time`. */
+  readonly isUndated?: boolean | undefined;
+  /** It was written while versioning was off, and may have replaced other writes. */
+  readonly isUnversioned?: boolean | undefined;
   /** When the version was deleted or replaced, on a service without such markers. */
   readonly endTime?: Date | undefined;
 }

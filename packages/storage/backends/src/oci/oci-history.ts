@@ -1,6 +1,6 @@
 import type { StateHistory } from "@landform/state";
 import { bucketHistory } from "../history/bucket-history.js";
-import { onlyCurrent } from "../object-storage/rest-versions.js";
+import { onlyCurrent, withVersionProblem } from "../object-storage/rest-versions.js";
 import { done } from "../object-storage/storage.js";
 import type { VersionedObject } from "../object-storage/versioned-bucket.js";
 import type { Headers, OciBucket } from "./oci-bucket.js";
@@ -20,7 +20,7 @@ export function ociHistory(bucket: OciBucket, name: string, key: Headers): State
       const versions = await bucket.versions(object);
       return versions.kind === "done" ? done({ items: versions.value, next: "" }) : versions;
     },
-    read: (id, firstBytes) => bucket.getVersion(object, id, headers, firstBytes),
+    read: async (id, firstBytes) => withVersionProblem(await bucket.getVersion(object, id, headers, firstBytes)),
   });
   const state = versionsOf(name, key);
   const lock = versionsOf(`${name}.lock`, {});

@@ -17,6 +17,12 @@ import { noPatience } from "../patience.js";
 import { type CallPatiently, patientCaller } from "./call-patiently.js";
 import type { S3Settings } from "./s3-settings.js";
 
+/** As the previous page gave them. They are opaque: MinIO's key marker is not a key. */
+export interface VersionMarkers {
+  readonly KeyMarker?: string;
+  readonly VersionIdMarker?: string;
+}
+
 export interface S3Object {
   readonly body: Buffer;
   readonly etag: string | undefined;
@@ -76,6 +82,10 @@ export class S3Bucket {
     });
   }
 
+  get hasCustomerKey(): boolean {
+    return this.#customerKey().SSECustomerKey !== undefined;
+  }
+
   /** Undefined if there is no such object. */
   get(key: string): Promise<S3Object | AwsProblem | undefined> {
     return this.#get({ Key: key });
@@ -85,9 +95,8 @@ export class S3Bucket {
     return this.#get({ Key: key, VersionId: id, ...(firstBytes && { Range: `bytes=0-${firstBytes - 1}` }) });
   }
 
-  /** One page of the versions of `key`, after the one called `marker`. Those of longer keys may follow. */
-  listVersions(key: string, marker: string | undefined): Promise<ListObjectVersionsCommandOutput | AwsProblem> {
-    const start = marker && { KeyMarker: key, VersionIdMarker: marker };
+  /** The page of the versions of `key` that follows the markers `start`. Those of longer keys may follow. */
+  listVersions(key: string, start: VersionMarkers): Promise<ListObjectVersionsCommandOutput | AwsProblem> {
     const command = new ListObjectVersionsCommand({
       Bucket: this.name,
       Prefix: key,

@@ -51,25 +51,47 @@ function withoutDeniedListing({ list, read }: VersionedObject): VersionedObject 
 }
 
 function versionedObject(bucket: S3Bucket, key: string): VersionedObject {
+  let mayReadVersions = false;
   return {
     async list(token) {
-      // A token is the kind of the previous page's last item, and the marker after it.
-      const page = await bucket.listVersions(key, token.slice(1) || undefined);
+      // A token has the markers after the previous page, and says whether that ended with a deletion.
+      const { deletion, ...markers } = Object.fromEntries(new URLSearchParams(token));
+      const page = await bucket.listVersions(key, markers);
       if (isAwsProblem(page)) return failure(page);
-      const items = inOrder(page, key, token.startsWith("d"));
+      const items = inOrder(page, key, deletion !== undefined);
+      const { IsTruncated, NextKeyMarker, NextVersionIdMarker, Versions = [], DeleteMarkers = [] } = page;
       // Side objects follow under the same prefix.
-      const marker = page.IsTruncated === true && page.NextKeyMarker === key ? page.NextVersionIdMarker : undefined;
-      return done({ items, next: marker ? `${items.at(-1)?.isDeletion ? "d" : "v"}${marker}` : "" });
+      const hasOtherKey = items.length < Versions.length + DeleteMarkers.length;
+      if (IsTruncated !== true || hasOtherKey) return done({ items, next: "" });
+      const next = new URLSearchParams({
+        KeyMarker: NextKeyMarker || key,
+        ...(NextVersionIdMarker && { VersionIdMarker: NextVersionIdMarker }),
+        ...(items.at(-1)?.isDeletion === true && { deletion: "" }),
+      });
+      return done({ items, next: next.toString() });
     },
     async read(id, firstBytes) {
       const object = await bucket.getVersion(key, id, firstBytes);
-      if (!isAwsProblem(object)) return done(object && { data: object.body, note: object.metadata[noteMetadataName] });
+      if (!isAwsProblem(object)) {
+        mayReadVersions ||= object !== undefined;
+        return done(object && { data: object.body, note: object.metadata[noteMetadataName] });
+      }
       if (object.status === 416) return done({ data: new Uint8Array() });
+      // Another customer's key is answered like a missing permission, but that would hold for every version.
+      const hasOtherKey = object.code === "AccessDenied" && mayReadVersions && bucket.hasCustomerKey;
+      if (hasOtherKey) return { kind: "unreadable", message: `it may have another encryption key: ${object.message}` };
+      if (isOfOneVersion(object)) return { kind: "unreadable", message: object.message };
       // 405 is the answer for a delete marker.
       const isMissing = ["NoSuchVersion", "InvalidArgument"].includes(object.code) || object.status === 405;
       return isMissing ? done(undefined) : failure(object);
     },
   };
+}
+
+/** The version is archived, its KMS key is disabled or deleted, or it is encrypted in another way than the request says. */
+function isOfOneVersion({ code, status, message }: AwsProblem): boolean {
+  if (/^(?:InvalidObjectState|KMS\.(?:Disabled|NotFound|KMSInvalidState)Exception)$/.test(code)) return true;
+  return status === 400 && /encrypt/i.test(message);
 }
 
 /**
@@ -99,7 +121,7 @@ function inOrder(page: ListObjectVersionsCommandOutput, key: string, followsDele
 
 function failure({ code, status, message }: AwsProblem): BucketFailure {
   if (code === "NotImplemented" || status === 501 || status === 405) return { kind: "unsupported", message };
-  // An unknown access key and an archived version are answered with 403 too.
+  // An unknown access key is answered with 403 too.
   const isDenied = status === 403 && !/^(?:Invalid|Signature|Expired|RequestTime)/.test(code);
   return { kind: isDenied ? "denied" : "failed", message };
 }

@@ -61,6 +61,9 @@ export async function downloadVersion(
   const version = await findVersion(client, workspace, id);
   if (version === undefined || isTfeError(version)) return version;
   const url = textOf(version, "hosted-state-download-url");
+  const status = textOf(version, "status");
+  if (url === "" && status !== "" && status !== "finalized")
+    return { kind: "tfeError", status: 410, message: `the version has the status ${status}, and no content` };
   if (url === "") return { kind: "tfeError", status: 403, message: "the server gave no address for the state" };
   const response = await client.download(url);
   return isTfeError(response) ? response : response.body;

@@ -59,7 +59,10 @@ export function tfeHistory(workspace: ApiResource, connection: TfeConnection): S
     },
     async read(id) {
       const content = await downloadVersion(client, workspace, id);
-      return isTfeError(content) ? explain(content, workspace) : { kind: "done", value: content };
+      if (!isTfeError(content)) return { kind: "done", value: content };
+      // The server has described the version, so only its content is gone.
+      const isGone = content.status === 404 || content.status === 410;
+      return isGone ? historyProblem("unreadable", content.message) : explain(content, workspace);
     },
   };
 }

@@ -14,6 +14,8 @@ export interface WriterNote {
   readonly jobUrl?: string | undefined;
   /** The account that started the CI job. */
   readonly actor?: string | undefined;
+  /** Up to this write, the run is an apply that has not deleted, replaced or forgotten any object, nor found one gone. */
+  readonly deletesNothing?: boolean | undefined;
 }
 
 /** The name of the object metadata that holds a note, without the service's prefix. */
@@ -37,7 +39,7 @@ export function encodeNote(note: WriterNote): string {
   }
 }
 
-function encodeWhole({ run, user, command, commit, isDirty, jobUrl, actor }: WriterNote): string {
+function encodeWhole({ run, user, command, commit, isDirty, jobUrl, actor, deletesNothing }: WriterNote): string {
   return new URLSearchParams({
     v: formatVersion,
     run,
@@ -47,6 +49,7 @@ function encodeWhole({ run, user, command, commit, isDirty, jobUrl, actor }: Wri
     ...(isDirty === true && { dirty: "1" }),
     ...(jobUrl !== undefined && { job: jobUrl }),
     ...(actor !== undefined && { actor }),
+    ...(deletesNothing === true && { deleted: "0" }),
   }).toString();
 }
 
@@ -57,7 +60,7 @@ function cut(name: string, length: number): string {
 
 /** Undefined for anything but a note of this format. */
 export function decodeNote(text: string | undefined): WriterNote | undefined {
-  const { v, run, user, command, commit, dirty, job, actor } = Object.fromEntries(new URLSearchParams(text));
+  const { v, run, user, command, commit, dirty, job, actor, deleted } = Object.fromEntries(new URLSearchParams(text));
   if (v !== formatVersion || !run || !user || !command) return undefined;
   return {
     run,
@@ -67,6 +70,7 @@ export function decodeNote(text: string | undefined): WriterNote | undefined {
     ...(dirty !== undefined && { isDirty: true }),
     ...(job && { jobUrl: job }),
     ...(actor && { actor }),
+    ...(deleted === "0" && { deletesNothing: true }),
   };
 }
 

@@ -45,8 +45,14 @@ function readRecovered(value: unknown): CarriedJournal | undefined {
   if (!isRecord(value) || typeof value.run !== "string" || typeof value.serial !== "number") return undefined;
   const { position, batches, digest } = isRecord(value.reflects) ? value.reflects : {};
   const isExact = typeof position === "number" && typeof batches === "number" && typeof digest === "string";
+  const { run, serial, note } = value;
   return {
-    recovered: { run: value.run, serial: value.serial, ...(isExact && { reflects: { position, batches, digest } }) },
+    recovered: {
+      run,
+      serial,
+      ...(typeof note === "string" && { note }),
+      ...(isExact && { reflects: { position, batches, digest } }),
+    },
   };
 }
 

@@ -14,6 +14,8 @@ export interface CarriedJournal {
 interface RecoveredRun {
   readonly run: string;
   readonly serial: number;
+  /** That run's encoded `WriterNote`, if its journal has one. */
+  readonly note?: string | undefined;
   /** How much of the journal it reflects, as in `CarriedRun`, and its `snapshotDigest`. Earlier releases did not record this. */
   readonly reflects?: { readonly position: number; readonly batches: number; readonly digest: string };
 }

@@ -20,6 +20,8 @@ export type JournalRecord =
       readonly backend?: string | undefined;
       /** Identifies the run in its snapshots and journal batches, if the journal travels with the state. */
       readonly run?: string | undefined;
+      /** The run's encoded `WriterNote`, so that its recovered changes are credited to it. */
+      readonly note?: string | undefined;
       /** In a batch: the `journalPosition` at its end, and the number of records that follow. */
       readonly position?: number;
       readonly records?: number;
@@ -56,6 +58,12 @@ export function objectAt(state: State, { address, deposedKey }: JournaledObject)
 /** How far a run has got: the number of its intents and results. Of two copies of a journal, the higher is newer. */
 export function journalPosition(records: readonly JournalRecord[]): number {
   return records.filter(({ kind }) => kind === "begin" || kind === "object" || kind === "gone").length;
+}
+
+/** Whether a managed object is deleted, replaced or forgotten. */
+export function removesObject(record: JournalRecord): boolean {
+  const isRemoval = record.kind === "gone" || (record.kind === "begin" && /^(?:delete|replace)$/.test(record.action));
+  return isRemoval && record.address.resource.mode === "managed";
 }
 
 /** The JSON form of an operation. */

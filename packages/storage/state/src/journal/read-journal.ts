@@ -28,7 +28,7 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
   const fields = parseLine(line);
   switch (fields?.kind) {
     case "start": {
-      const { lineage, serial, digest, pid, backend, run, position, records, version = journalVersion } = fields;
+      const { lineage, serial, digest, pid, backend, run, note, position, records, version = journalVersion } = fields;
       if (typeof lineage !== "string" || typeof serial !== "number" || version !== journalVersion) return undefined;
       return {
         kind: "start",
@@ -38,6 +38,7 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
         ...(typeof pid === "number" && { pid }),
         ...(typeof backend === "string" && { backend }),
         ...(typeof run === "string" && { run }),
+        ...(typeof note === "string" && { note }),
         ...(typeof position === "number" && typeof records === "number" && { position, records }),
       };
     }

@@ -4,6 +4,7 @@ import { badge } from "../layout.js";
 export const changeBadges = {
   added: badge("good", "Added"),
   changed: badge("attention", "Changed"),
+  moved: badge("neutral", "Moved"),
   removed: badge("bad", "Removed"),
 } as const;
 

@@ -3,8 +3,9 @@ import { html } from "hono/html";
 import { badge, type Html } from "../layout.js";
 import { changeBadges, taintBadges } from "./change-badges.js";
 
-export function changeEntry({ address, action, taint }: EntryChange, values: readonly ValueChange[]): Html {
+export function changeEntry({ address, action, taint, provider }: EntryChange, values: readonly ValueChange[]): Html {
   const rows = values.map((change) => html`<dt>${change.path || "value"}</dt><dd>${valueChange(change)}</dd>`);
+  if (provider) rows.unshift(html`<dt>Provider</dt><dd><del>${provider.before}</del><ins>${provider.after}</ins></dd>`);
   const isOpen = action === "changed" || rows.length === 1;
   return html`<details ${isOpen && "open"}><summary>${changeBadges[action]} <code>${address}</code> ${taint && taintBadges[taint]}</summary>
     ${rows.length > 0 && html`<dl>${rows}</dl>`}</details>`;

@@ -1,0 +1,94 @@
+import { splitRootAddress } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import { formatPlainJson } from "@landform/json-output";
+import type { Limit } from "@landform/project/history";
+import { matchesRootPrefix } from "@landform/repository/roots";
+import { historyFlags, historyOptions, parseLimit } from "../arguments/history-flags.js";
+import type { CommandContext } from "../command.js";
+import { withHistory } from "../operations/open-history.js";
+import { checkAddress, type Extent, readHistory, selectionIn } from "../operations/read-history.js";
+import type { EntryDocument } from "../views/history-document.js";
+import { entryText, notesText, restoreText, timeText } from "../views/history-text.js";
+import { report, reportError } from "../views/report.js";
+import { inEachRoot } from "./each-root-commands.js";
+import { rootList } from "./root-listeners.js";
+import { rootsCommand } from "./roots-command.js";
+
+interface Timeline {
+  /** One without a time is the deletion of a state that is still missing, and comes first. */
+  readonly entries: { readonly root: string; readonly entry: EntryDocument; readonly timeMs: number }[];
+  readonly roots: (Extent & { readonly root: string; readonly failed: boolean })[];
+}
+
+export const stateHistory = rootsCommand({
+  synopsis: "state history -all [options] [[ROOT:]ADDRESS]",
+  summary: "Show who has changed the state of any root, as one list by time",
+  caution: "-limit counts for each root. A root whose history cannot be read fails the command, and hides no other.",
+  options: historyOptions,
+  flags: historyFlags,
+  mostArguments: 1,
+  printsDocument: () => true,
+  async run(job) {
+    const limit = parseLimit(job.flags);
+    if (typeof limit === "string") return reportError(job.context, "Invalid argument", limit);
+    const [wanted] = job.args.map(splitRootAddress);
+    if (wanted !== undefined && !checkAddress(job.context, wanted.address)) return 1;
+    const narrows = wanted?.root !== undefined && !job.given.has("root");
+    const roots = narrows ? [wanted.root] : job.selection.roots;
+    const timeline: Timeline = { entries: [], roots: [] };
+    const unknown: (readonly Diagnostic[])[] = [];
+    const code = await inEachRoot({ ...job, selection: { ...job.selection, roots } }, async (context, root) => {
+      if (wanted?.root !== undefined && !matchesRootPrefix(root, wanted.root)) return 0;
+      let extent: Extent = { searched: 0, complete: false, reached: null };
+      const onEntry = (entry: EntryDocument, time: Date | undefined): void => {
+        const timeMs = time?.getTime() ?? (entry.deleted ? Number.MAX_VALUE : 0);
+        timeline.entries.push({ root: root.name, entry, timeMs });
+      };
+      const result = await withHistory(context, undefined, async (reader) => {
+        const selection = wanted && selectionIn(context, reader, wanted.address);
+        unknown.push(selection?.problems ?? []);
+        const read = await readHistory(reader, { limit, selection, onEntry });
+        ({ extent } = read);
+        return report(context, read.diagnostics) ? 1 : 0;
+      });
+      timeline.roots.push({ root: root.name, ...extent, failed: result !== 0 });
+      return result;
+    });
+    // A component that one root lacks may be in another.
+    const namesNothing = timeline.entries.length === 0 && unknown.every(({ length }) => length > 0);
+    if (namesNothing && report(job.context, unknown[0] ?? [])) return 1;
+    timeline.entries.sort((a, b) => b.timeMs - a.timeMs);
+    if (job.flags.json) showDocument(job.context, timeline, limit);
+    else showText(job.context, timeline, limit, wanted !== undefined);
+    return code;
+  },
+});
+
+function showDocument({ terminal }: CommandContext, timeline: Timeline, { since }: Limit): void {
+  const entries = timeline.entries.map(({ root, entry }) => ({ root, ...entry }));
+  const document = { format_version: "1.0", since: since?.toISOString() ?? null, entries, roots: timeline.roots };
+  terminal.out(`${formatPlainJson(document, "indented")}\n`);
+}
+
+function showText(
+  { terminal, dialect }: CommandContext,
+  { entries, roots }: Timeline,
+  limit: Limit,
+  showsValues: boolean,
+): void {
+  for (const { root, entry } of entries) terminal.out(entryText(entry, showsValues, terminal.style, root));
+  terminal.out(notesText(entries.flatMap(({ entry }) => entry.changes ?? [])));
+  const failed = roots.filter((each) => each.failed).map(({ root }) => root);
+  const isCut = ({ searched, complete }: Extent): boolean =>
+    !complete && searched > 0 && (limit.since === undefined || searched >= limit.entries);
+  const cut = roots.filter((each) => !each.failed && isCut(each)).map(({ root }) => root);
+  const count = `${entries.length} ${entries.length === 1 ? "entry" : "entries"}`;
+  const since = limit.since === undefined ? "" : ` since ${timeText(limit.since.toISOString())}`;
+  const lines = [
+    `${count} in ${roots.length} ${roots.length === 1 ? "root" : "roots"}${since}.`,
+    ...(failed.length === 0 ? [] : [`The history could not be read in ${rootList(failed)}.`]),
+    ...(cut.length === 0 ? [] : [`The limit may have left out earlier entries of ${rootList(cut)}. Add -limit=all.`]),
+    restoreText(dialect, "-root=ROOT "),
+  ];
+  terminal.out(`${lines.join("\n")}\n`);
+}
