@@ -12,7 +12,7 @@ describe("completion", () => {
   it.each([
     { line: "x pl", want: "plan" },
     { line: "x st", want: "stack state" },
-    { line: "x state ", want: "diff history identities list mv pull push recover replace-provider rm show" },
+    { line: "x state ", want: "diff history identities list locks mv pull push recover replace-provider rm show" },
     { line: "x state s", want: "show" },
     { line: "x providers ", want: "docs lock mirror new pack schema test" },
     { line: "x -in", want: "-install-autocomplete" },

@@ -19,7 +19,7 @@ export function notAcquired(locking: Locking, attempt: Refusal, dialect: Dialect
   const frozen = frozenError(holder, commandOf(dialect));
   if (frozen !== undefined) return frozen;
   const lockedBy = `The state is locked by ${describeHolder(holder)}.${jobLines(holder)}`;
-  const detail = [lockedBy, acquireAdvice(locking, attempt, dialect), message].join("\n\n");
+  const detail = [lockedBy, acquireAdvice(locking, attempt, dialect), message.trimEnd()].join("\n\n");
   return { ...error, detail, extra: { kind: "lockHeld", id, who } };
 }
 

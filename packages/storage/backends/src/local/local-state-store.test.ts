@@ -104,7 +104,11 @@ describe("LocalStateStore", () => {
     const { diagnostics } = await acquireStateLock(createStore(), info, { dialect, timeoutMs: 0 });
     expect(diagnostics.map(({ detail }) => detail.replaceAll(path, "PATH"))).toMatchInlineSnapshot(`
       [
-        "Error message: resource temporarily unavailable
+        "The state is locked by me@here (apply, since 2026-11-30 15:31:21 UTC).
+
+      Another run is using this state. Wait for it, or retry with -lock-timeout=5m. The lock of a local state ends with its process, so look for a command that is still running or suspended.
+
+      Error message: resource temporarily unavailable
       Lock Info:
         ID:        0b7e2ff0-5a49-4c4e-a2ff-1d6a8f2b0a01
         Path:      PATH
@@ -112,10 +116,7 @@ describe("LocalStateStore", () => {
         Who:       me@here
         Version:   1.11.4
         Created:   2026-11-30 15:31:21.057 +0000 UTC
-        Info:      
-
-
-      Another run is using this state. Wait for it, or retry with -lock-timeout=5m. The lock of a local state ends with its process, so look for a command that is still running or suspended.",
+        Info:",
       ]
     `);
     await store.unlock(info.id);
