@@ -68,10 +68,11 @@ it("follows the errors of a failed apply", async () => {
   expect(stdout).toMatch(/The apply has stopped.*terraform_data.a \(create\)/s);
 });
 
-it("names each root of -all", async () => {
+it("gives one report for all roots of -all", async () => {
   const box = sandbox({ "a/main.tf": main, "b/main.tf": main });
   const applied = await box.run(["apply", "-all", "-auto-approve", "-no-color", "-timings"]);
   const [, report = ""] = applied.stdout.split("Apply complete!");
+  expect(report.match(/Timings:/g)).toHaveLength(1);
   for (const root of ["a", "b"])
     expect(report).toMatch(new RegExp(`\\[${root}\\] .*terraform_data.cluster \\(create\\)`));
   const planned = await box.run(["plan", "-all", "-json", "-timings"]);

@@ -9,17 +9,12 @@ import {
   shownDetail,
   withoutLostAdvice,
 } from "@landform/diagnostics";
-import type { Timings } from "@landform/engine";
 import type { RootsRun } from "@landform/multi-root";
+import type { RootTimings } from "@landform/project/roots-timings-view";
 import type { CommandContext } from "../command.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { showProgress } from "../views/progress.js";
 import { afterSummary, report } from "../views/report.js";
-
-interface RootTimings {
-  readonly root: string;
-  readonly timings: Timings;
-}
 
 export interface RootListeners
   extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onTimings" | "onUnsavedState" | "onWaitForLock"> {
@@ -43,6 +38,7 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
   const seen = new Map<string, { readonly diagnostic: Diagnostic; readonly root: string; repeats: Set<string> }>();
   const lost: LostObject[] = [];
   const measured: RootTimings[] = [];
+  const startedAt = performance.now();
   const isNew = (root: string, diagnostic: Diagnostic): boolean => {
     // Units have their own copies of a module, so the directory does not count. Nor does the root in a suggested command.
     const { severity, summary, detail, address, subject } = diagnostic;
@@ -85,7 +81,7 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
       for (const { repeats } of seen.values()) repeats.clear();
       context.terminal.err([...new Set(lines)].join("") + renderLostObjects(lost.splice(0), context.terminal.width));
     },
-    onTimings: (root, timings) => measured.push({ root, timings }),
+    onTimings: (root, timings) => measured.push({ root, timings, endedMs: performance.now() - startedAt }),
     takeTimings: () => measured.splice(0),
     onWaitForLock: (root, holder) => showLockHolder(inRoot(context, root), holder),
     onEvent(root, event) {
@@ -101,13 +97,14 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
   };
 }
 
-/** Print the reports of `-timings` that no document has taken. Standard output stays free for a document. */
+/** Print one report of `-timings` for the steps that no document has taken. Standard output stays free for a document. */
 export async function showRootsTimings(context: CommandContext, { takeTimings }: RootListeners): Promise<void> {
-  for (const { root, timings } of takeTimings()) {
-    const { timingsText } = await import("@landform/project/timings-view");
-    const { out, err } = inRoot(context, root).terminal;
-    (context.printsDocument === true ? err : out)(timingsText(timings));
-  }
+  const steps = takeTimings();
+  if (steps.length === 0) return;
+  const { rootsTimingsText } = await import("@landform/project/roots-timings-view");
+  const text = rootsTimingsText(steps);
+  if (context.printsDocument === true) context.terminal.err(text);
+  else context.terminal.out(text);
 }
 
 /** The reports of `-timings`, for a JSON document. */

@@ -1,4 +1,11 @@
-import type { ApplyTimings, TimedRead, Timeline } from "@landform/engine";
+import type {
+  ApplyTimings,
+  OperationContext,
+  PlanTimings,
+  ReadLimitChange,
+  TimedRead,
+  Timeline,
+} from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import { defaultParallelism } from "../flags/limit-flags.js";
 import { landformSwitch } from "../landform-switch.js";
@@ -13,15 +20,25 @@ import type { PlanRequest, RunHooks } from "./plan-request.js";
 export async function measurePlan<T>(
   { project, options }: PlanRequest,
   { showTimings }: RunHooks,
-  work: (onRead?: (read: TimedRead) => void) => Promise<T>,
+  work: (listeners?: Pick<OperationContext, "onRead" | "onReadLimit">) => Promise<T>,
 ): Promise<T> {
   if (options.timings !== true || showTimings === undefined) return work();
   const { planTimings } = await import("@landform/engine/timings");
   const reads: TimedRead[] = [];
   const startedAt = performance.now();
-  const result = await work((read) => reads.push(read));
+  let widened: Omit<PlanTimings["bound"], "leastMs"> | undefined;
+  let brake: PlanTimings["brake"];
+  const onReadLimit = (change: ReadLimitChange): void => {
+    const { limit } = change;
+    if (change.kind === "widened") widened = { limit, limitPerService: change.limitPerService };
+    else brake ??= { afterMs: performance.now() - startedAt, limit, cause: change.cause };
+  };
+  const result = await work({ onRead: (read) => reads.push(read), onReadLimit });
   const elapsedMs = performance.now() - startedAt;
-  showTimings(planTimings(reads, elapsedMs, await readLimits(project, options)));
+  const limits = widened
+    ? { ...widened, brake, higherLimit: higherLimit(widened.limit) }
+    : await readLimits(project, options);
+  showTimings(planTimings(reads, elapsedMs, limits));
   return result;
 }
 
@@ -33,7 +50,11 @@ async function readLimits(project: Project, options: RequestOptions): Promise<{ 
   if (options.parallelism) return { limit: options.parallelism };
   if (options.minimalRefresh === true || (await usesRounds(project, options))) return { limit: defaultParallelism };
   const limit = (await raisedReadParallelism(project, options)) ?? defaultParallelism;
-  return { limit, higherLimit: Math.min(Math.max(2 * limit, suggestedLimits.least), suggestedLimits.most) };
+  return { limit, higherLimit: higherLimit(limit) };
+}
+
+function higherLimit(limit: number): number {
+  return Math.min(Math.max(2 * limit, suggestedLimits.least), suggestedLimits.most);
 }
 
 /** Run `work`, and show the times of its changes if the request asks for that. This includes an apply that fails or is abandoned. */

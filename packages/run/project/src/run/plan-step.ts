@@ -35,11 +35,11 @@ async function createPlan(request: PlanRequest, hooks: RunHooks, session: StateS
     discardsChanges: request.goal === "refresh",
   };
   const { priorState: state = session.manager.state } = request;
-  const planned = await measurePlan(request, hooks, (onRead) =>
+  const planned = await measurePlan(request, hooks, (listeners) =>
     hooks.watch({ kind: "plan", state }, (onEvent) =>
       unlessAborted(
         withStrayErrors(project, () =>
-          planProject(project, session, { ...settings, priorState: state, onEvent, onRead }),
+          planProject(project, session, { ...settings, ...listeners, priorState: state, onEvent }),
         ),
         request.abandon,
       ),

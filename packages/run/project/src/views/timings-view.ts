@@ -1,6 +1,7 @@
 import { escapeLine } from "@landform/diagnostics";
 import type { ApplyTimings, PlanTimings, Timings } from "@landform/engine";
 import type { LogLine } from "@landform/json-output";
+import { chainRows, describeBrake, describeGain, ruleAdvice, seconds, table, total } from "./timings-parts.js";
 
 /** The report of `-timings`. */
 export function timingsText(timings: Timings): string {
@@ -23,16 +24,35 @@ export function timingsJson(timings: Timings): Readonly<Record<string, unknown>>
     const chain = timings.chain.map((step) => ({ address: step.address, action: step.action, ...spent(step) }));
     return { ...common, ...spent(timings), chain, rules: timings.rules };
   }
-  const { bound, higherBound } = timings;
-  const boundJson = ({ limit, leastMs }: PlanTimings["bound"]) => ({ limit, least_seconds: leastMs / 1000 });
+  const { bound, higherBound, brake } = timings;
+  const boundJson = ({ limit, limitPerService, leastMs }: PlanTimings["bound"]) => ({
+    limit,
+    ...(limitPerService !== undefined && { limit_per_service: limitPerService }),
+    least_seconds: leastMs / 1000,
+  });
   const reads = timings.reads.map(({ type, count, sumMs, medianMs }) => ({
     type,
     count,
     sum_seconds: sumMs / 1000,
     median_seconds: medianMs / 1000,
   }));
-  return { ...common, reads, bound: boundJson(bound), ...(higherBound && { higher_bound: boundJson(higherBound) }) };
+  return {
+    ...common,
+    reads,
+    bound: boundJson(bound),
+    ...(higherBound && { higher_bound: boundJson(higherBound) }),
+    ...(brake && {
+      brake: { after_seconds: brake.afterMs / 1000, limit: brake.limit, cause: causeNames[brake.cause] },
+    }),
+  };
 }
+
+const causeNames = {
+  slowReads: "slow_reads",
+  failedCall: "failed_call",
+  otherPlan: "other_plan",
+  lowerRetries: "lower_retries",
+};
 
 function headline(timings: Timings): string {
   const took = `${seconds(timings.elapsedMs)} seconds`;
@@ -42,61 +62,30 @@ function headline(timings: Timings): string {
 }
 
 function planLines(timings: PlanTimings): readonly string[] {
-  const { reads, bound, higherBound } = timings;
+  const { reads, bound, higherBound, brake } = timings;
   if (reads.length === 0) return [headline(timings)];
-  const total = (part: "count" | "sumMs"): number => reads.reduce((sum, each) => sum + each[part], 0);
-  const gain = higherBound && [
-    `With read_parallelism = ${higherBound.limit} in landform.hcl, they would need at least ${seconds(higherBound.leastMs)} seconds, unless a service throttles them.`,
-  ];
+  const perService = bound.limitPerService === undefined ? "" : `, and ${bound.limitPerService} for one service`;
   return [
     `${headline(timings)} Its reads, in seconds:`,
     "",
     ...table([
       ["reads", "sum", "median", ""],
       ...reads.map(({ type, count, sumMs, medianMs }) => [`${count}`, seconds(sumMs), seconds(medianMs, 2), type]),
-      [`${total("count")}`, seconds(total("sumMs")), "", "in all"],
+      [`${total(reads, "count")}`, seconds(total(reads, "sumMs")), "", "in all"],
     ]),
     "",
-    `With ${bound.limit} at once, these reads need at least ${seconds(bound.leastMs)} seconds.`,
-    ...(gain ?? []),
+    `With ${bound.limit} at once${perService}, these reads need at least ${seconds(bound.leastMs)} seconds.`,
+    ...(brake ? [describeBrake(brake)] : []),
+    ...(higherBound ? [describeGain(higherBound, "they")] : []),
   ];
 }
 
 function applyLines(timings: ApplyTimings): readonly string[] {
-  const { chain, ranMs, waitedMs, rules } = timings;
-  if (chain.length === 0) return [headline(timings)];
-  const advice = [
-    "",
-    `To start the slow ${rules.length === 1 ? "object" : "objects"} first, add this to landform.hcl:`,
-    ...rules.flatMap(({ pattern, takes }) => ["", `  lifecycle ${label(pattern)} {`, `    takes = "${takes}"`, "  }"]),
-  ];
+  if (timings.chain.length === 0) return [headline(timings)];
   return [
     `${headline(timings)} This chain ended last:`,
     "",
-    ...table([
-      ["ran", "waited", ""],
-      ...chain.map((step) => [seconds(step.ranMs), seconds(step.waitedMs), `${step.address} (${step.action})`]),
-      [seconds(ranMs), seconds(waitedMs), "in all"],
-    ]),
-    ...(rules.length > 0 ? advice : []),
+    ...table([["ran", "waited", ""], ...chainRows(timings)]),
+    ...ruleAdvice(timings, "landform.hcl"),
   ];
-}
-
-/** An HCL string, in which `${` and `%{` would start a template. */
-function label(pattern: string): string {
-  return JSON.stringify(pattern).replace(/([$%])\{/g, "$1$1{");
-}
-
-const columnWidth = 8;
-
-/** Each row has numbers, and then a text. */
-function table(rows: readonly (readonly string[])[]): readonly string[] {
-  return rows.map((row) => {
-    const numbers = row.slice(0, -1).map((cell) => cell.padStart(columnWidth));
-    return `${numbers.join(" ")}  ${row.at(-1)}`.trimEnd();
-  });
-}
-
-function seconds(milliseconds: number, digits = 1): string {
-  return (milliseconds / 1000).toFixed(digits);
 }

@@ -1,5 +1,5 @@
 import { compareStrings } from "@landform/cty";
-import type { TimedRead } from "../../operation.js";
+import type { ReadLimitChange, TimedRead } from "../../operation.js";
 import { median, sum } from "./statistics.js";
 
 /** Where the time of a plan went. */
@@ -17,16 +17,29 @@ export interface PlanTimings {
   readonly bound: ReadBound;
   /** The same under a higher limit for refreshes, if that could gain anything. */
   readonly higherBound?: ReadBound;
+  /** Set if a plan that read widely returned to the usual limit. */
+  readonly brake?: Brake;
 }
 
 interface ReadBound {
   readonly limit: number;
+  /** Set if the plan read widely. */
+  readonly limitPerService?: number;
   readonly leastMs: number;
+}
+
+interface Brake {
+  /** Since the start of the plan. */
+  readonly afterMs: number;
+  readonly limit: number;
+  readonly cause: Extract<ReadLimitChange, { kind: "braked" }>["cause"];
 }
 
 interface ReadLimits {
   /** How many objects the plan could refresh at once. */
   readonly limit: number;
+  readonly limitPerService?: number;
+  readonly brake?: Brake | undefined;
   /** A value of `read_parallelism` to compare it with. Absent if the setting has no effect on this plan. */
   readonly higherLimit?: number;
 }
@@ -34,7 +47,7 @@ interface ReadLimits {
 export function planTimings(
   reads: readonly TimedRead[],
   elapsedMs: number,
-  { limit, higherLimit = limit }: ReadLimits,
+  { limit, limitPerService, brake, higherLimit = limit }: ReadLimits,
 ): PlanTimings {
   const byType = Map.groupBy(reads, ({ resource: { mode, type } }) => (mode === "data" ? `data.${type}` : type));
   const types = Array.from(byType, ([type, ofType]) => {
@@ -43,18 +56,32 @@ export function planTimings(
   });
   const total = sum(reads.map((read) => read.elapsedMs));
   const longest = reads.reduce((most, read) => Math.max(most, read.elapsedMs), 0);
-  const boundAt = (places: number): ReadBound => ({
-    limit: places,
-    leastMs: Math.round(Math.max(total / places, longest)),
-  });
-  const bound = boundAt(limit);
-  const higherBound = boundAt(higherLimit);
+  const leastAt = (places: number): number => Math.round(Math.max(total / places, longest));
+  const bound: ReadBound =
+    limitPerService === undefined
+      ? { limit, leastMs: leastAt(limit) }
+      : {
+          limit,
+          limitPerService,
+          leastMs: Math.max(leastAt(limit), Math.round(busiestServiceMs(reads) / limitPerService)),
+        };
+  const higherBound = { limit: higherLimit, leastMs: leastAt(higherLimit) };
   const refreshes = reads.filter(({ resource }) => resource.mode === "managed").length;
+  // After the brake, more reads at once would be bad advice.
+  const couldGain =
+    brake === undefined && higherLimit > limit && refreshes > limit && higherBound.leastMs < bound.leastMs;
   return {
     operation: "plan",
     elapsedMs: Math.round(elapsedMs),
     reads: types.sort((a, b) => b.sumMs - a.sumMs || compareStrings(a.type, b.type)),
     bound,
-    ...(refreshes > limit && higherBound.leastMs < bound.leastMs && { higherBound }),
+    ...(couldGain && { higherBound }),
+    ...(brake && { brake: { ...brake, afterMs: Math.round(brake.afterMs) } }),
   };
+}
+
+/** The reads of other providers count as one service, because they share the usual limit. */
+function busiestServiceMs(reads: readonly TimedRead[]): number {
+  const byService = Map.groupBy(reads, ({ service }) => service);
+  return Math.max(0, ...byService.values().map((ofService) => sum(ofService.map((read) => read.elapsedMs))));
 }

@@ -136,3 +136,33 @@ it("sums up the reads of a plan by type", () => {
   expect(planTimings(all, 2000, { limit: 25, higherLimit: 50 }).higherBound).toBeUndefined();
   expect(planTimings(all, 2000, { limit: 10 }).higherBound).toBeUndefined();
 });
+
+describe("the bound of a plan that reads widely", () => {
+  const reads = (service: string | undefined, count: number) =>
+    Array.from({ length: count }, () => ({
+      resource: { mode: "managed", type: "a", name: "a" },
+      elapsedMs: 100,
+      service,
+    }));
+  const limits = { limit: 24, limitPerService: 10, higherLimit: 48 };
+
+  it.each([
+    {
+      limit: "the overall limit",
+      all: ["aws.ec2", "aws.iam", "aws.s3"].flatMap((each) => reads(each, 80)),
+      want: 1000,
+    },
+    { limit: "that of one service", all: [...reads("aws.ec2", 200), ...reads("aws.iam", 40)], want: 2000 },
+    { limit: "that of other providers", all: [...reads(undefined, 200), ...reads("aws.iam", 40)], want: 2000 },
+  ])("follows $limit", ({ all, want }) => {
+    const { bound, higherBound } = planTimings(all, 3000, limits);
+    expect(bound).toEqual({ limit: 24, limitPerService: 10, leastMs: want });
+    expect(higherBound).toEqual({ limit: 48, leastMs: 500 });
+  });
+
+  it("suggests no higher limit after the brake", () => {
+    const brake = { afterMs: 900, limit: 10, cause: "slowReads" };
+    const timings = planTimings(reads("aws.ec2", 200), 3000, { ...limits, brake });
+    expect([timings.brake, timings.higherBound]).toEqual([brake, undefined]);
+  });
+});
