@@ -32,5 +32,5 @@ try {
   const figures = `state list -all ${list.toFixed(2)} s, state locks -all ${locks.toFixed(2)} s`;
   console.log(`${count} roots: ${figures}, ratio ${(locks / list).toFixed(2)}`);
 } finally {
-  await server.close();
+  server.close();
 }

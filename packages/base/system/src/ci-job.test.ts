@@ -31,7 +31,6 @@ it.each([
   [
     "Azure Pipelines",
     {
-      TF_BUILD: "True",
       SYSTEM_COLLECTIONURI: "https://ci.test/team/",
       SYSTEM_TEAMPROJECTID: "p1",
       BUILD_BUILDID: "9",

@@ -37,7 +37,7 @@ function readJob(env: ProcessEnvironment): CiJob | undefined {
     const url = pageUrl(env.GITHUB_SERVER_URL, env.GITHUB_REPOSITORY, "actions/runs", run);
     return { url, actor: env.GITHUB_ACTOR, commit: env.GITHUB_SHA };
   }
-  if (env.TF_BUILD === "True") {
+  if (env.SYSTEM_COLLECTIONURI) {
     const page = pageUrl(env.SYSTEM_COLLECTIONURI, env.SYSTEM_TEAMPROJECTID, "_build/results");
     const url = page && /^\d+$/.test(env.BUILD_BUILDID ?? "") ? `${page}?buildId=${env.BUILD_BUILDID}` : undefined;
     return { url, actor: env.BUILD_REQUESTEDFOR, commit: env.BUILD_SOURCEVERSION };

@@ -1,5 +1,5 @@
 import { actOnLocksOfRoots } from "@landform/multi-root";
-import { lockActionFlags, lockActionOf, lockActionOptions } from "../arguments/lock-action.js";
+import { lockActionFlags, lockActionOf, lockActionOptions } from "../operations/lock-action.js";
 import { locksDocument, locksText } from "../views/locks-view.js";
 import { rootsCommand } from "./roots-command.js";
 

@@ -1,7 +1,7 @@
 import { actOnLockOf, openProject } from "@landform/project";
 import { flag, parseFlags } from "@landform/system";
-import { lockActionFlags, lockActionOf, lockActionOptions } from "../arguments/lock-action.js";
 import type { Command } from "../command.js";
+import { lockActionFlags, lockActionOf, lockActionOptions } from "../operations/lock-action.js";
 import { projectOptions } from "../project-options.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { changeText, locksDocument } from "../views/locks-view.js";

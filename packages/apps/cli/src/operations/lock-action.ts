@@ -1,8 +1,8 @@
 import { freezeReasonProblems, type LockAction } from "@landform/project";
 import { type FlagValues, flag } from "@landform/system";
+import type { OptionHelp } from "../arguments/help.js";
 import type { CommandContext } from "../command.js";
 import { report, reportError } from "../views/report.js";
-import type { OptionHelp } from "./help.js";
 
 /** The flags of `state locks`, with and without `-all`. */
 export const lockActionFlags = { freeze: flag.string(), thaw: flag.bool(), json: flag.bool() };
