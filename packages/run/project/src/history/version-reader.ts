@@ -4,6 +4,7 @@ import { contentsOf, noContents, type StateContents } from "@landform/plan/state
 import {
   type HistoryResult,
   historyProblem,
+  readCarriedJournal,
   type StateFile,
   type StateHistory,
   type StoredVersion,
@@ -76,7 +77,10 @@ export class VersionReader {
     // A pulled file, or a version from before the state was encrypted, is plain text.
     const read = await readPushedState(this.project, bytes);
     if (read.kind !== "read") return { ...version, contents: undefined, unreadable: oneLine(read.message) };
-    return { ...version, serial: read.file.serial, file: read.file, contents: this.#contentsOf(read.file) };
+    // The journal's mark tells a recovery from the writes of the run that has stored it.
+    const journal = readCarriedJournal(read.plain);
+    const file = journal === "unreadable" ? read.file : { ...read.file, journal };
+    return { ...version, serial: file.serial, file, contents: this.#contentsOf(read.file) };
   }
 
   #contentsOf(file: StateFile | undefined): StateContents {

@@ -12,7 +12,13 @@ import type { Project } from "../project.js";
 import type { StateSession } from "../state/state-session.js";
 
 export type PushedState =
-  | { readonly kind: "read"; readonly file: StateFile; readonly diagnostics: readonly Diagnostic[] }
+  | {
+      readonly kind: "read";
+      /** Without the journal that `plain` may carry. */
+      readonly file: StateFile;
+      readonly plain: Uint8Array;
+      readonly diagnostics: readonly Diagnostic[];
+    }
   | { readonly kind: "undecryptable" | "unreadable"; readonly message: string };
 
 /** The stored state as decrypted text; undefined if there is none. */
@@ -31,7 +37,8 @@ export async function readPushedState(
   if (isEncryptionProblem(decrypted)) return { kind: "undecryptable", message: decrypted.message };
   const { value: file, diagnostics } = readStateFile(decrypted.plain, dialect);
   if (hasErrors(diagnostics)) return { kind: "unreadable", message: joinDiagnostics(diagnostics) };
-  return file === undefined ? { kind: "unreadable", message: "no state" } : { kind: "read", file, diagnostics };
+  if (file === undefined) return { kind: "unreadable", message: "no state" };
+  return { kind: "read", file, plain: decrypted.plain, diagnostics };
 }
 
 /**
