@@ -1,6 +1,6 @@
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import { isStateConflict, type StateLocking, StateManager, type StateStore } from "@landform/state";
+import { isFreeze, isStateConflict, type StateLocking, StateManager, type StateStore } from "@landform/state";
 import type { DeleteOptions } from "../backend.js";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { loadingProblem, problem, sideObjectsRemain } from "../remote-problems.js";
@@ -65,6 +65,9 @@ export class StorageBackend implements Backend {
     const found = await place.state.read();
     if (found.kind !== "done") return [loadingProblem(found.message)];
     if (found.value.data?.length) return [];
+    // In a freeze, a deleted state stays as the responder has found it.
+    const holder = hasSerialZero ? await place.locking.holder?.() : undefined;
+    if (holder?.kind === "done" && holder.value !== undefined && isFreeze(holder.value)) return [];
     const encryption = await stateEncryption?.();
     if (encryption !== undefined && hasErrors(encryption.diagnostics)) return encryption.diagnostics;
     const manager = new StateManager(new VersionedStateStore(place), dialect, log, encryption?.value);
