@@ -15,6 +15,7 @@ import { startGcs } from "../../support/servers/gcs.mjs";
 import { isOnPath, startProgram } from "../../support/servers/loopback.mjs";
 import { freePort } from "../../support/servers/ports.mjs";
 import { s3Block } from "../history/buckets.mjs";
+import { exceptions } from "./exceptions.mjs";
 
 export const haveMinio = isOnPath("minio");
 
@@ -54,6 +55,7 @@ async function minio() {
   );
   await client.send(new PutBucketVersioningCommand({ Bucket, VersioningConfiguration: { Status: "Enabled" } }));
   return {
+    exceptions: exceptions.minio,
     block: (name) => s3Block(url, name),
     env: { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey },
     async get(Key) {
@@ -82,8 +84,7 @@ async function gcs() {
   const upload = `${server.url}/upload/storage/v1/b/states/o?uploadType=media`;
   return {
     ...server,
-    /** The writer's note is in the lock, so a write without one has no author. */
-    notesInLocks: true,
+    exceptions: exceptions.gcs,
     async get(name) {
       const found = await fetch(urlOf(name));
       if (found.status === 404) return undefined;

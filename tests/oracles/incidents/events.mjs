@@ -32,7 +32,8 @@ async function rename(event) {
   root.code = renamed(root.code, old, name);
   team.writeCode(root, `moved {\n  from = ${addressOf(old)}\n  to = ${addressOf(name)}\n}\n`);
   await team.must(author, root, "apply -auto-approve");
-  const changes = author.tool === "landform" ? [`moved ${addressOf(name)}`] : undefined;
+  const isProven = author.tool === "landform" && !team.bucket.exceptions.unprovenMoves;
+  const changes = isProven ? [`moved ${addressOf(name)}`] : undefined;
   await team.wrote(root, author, renamed(root.state, old, name), changes);
   team.writeCode(root);
 }

@@ -58,10 +58,12 @@ async function judgeTimeline(team, since, expect) {
   const log = team.log.filter((write) => !isSilent(write));
   const lineOf = ({ root, changes }) => `${root}: ${[changes].flat().toSorted().join(", ")}`;
   expect("the timeline", entries.map(lineOf), log.map(lineOf));
+  const { unnamedTerraform, unnamedWithoutLock } = team.bucket.exceptions;
   let unnamed = 0;
   for (const [index, write] of entries.length === log.length ? log.entries() : []) {
     const { author } = entries[index];
-    const mayLackAuthor = write.author?.tool === "terraform" || (write.isUnlocked && team.bucket.notesInLocks);
+    const mayLackAuthor =
+      (write.author?.tool === "terraform" && unnamedTerraform) || (write.isUnlocked && unnamedWithoutLock);
     if (author === null && mayLackAuthor) unnamed++;
     else
       expect(
