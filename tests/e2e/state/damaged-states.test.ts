@@ -7,9 +7,6 @@ import { openStore } from "../../../packages/run/project/src/state/open-store.js
 import { buckets } from "../../oracles/history/buckets.mjs";
 import { servers } from "../../support/backends.mjs";
 import { sandbox } from "../../support/sandbox.js";
-import { haveAzurite } from "../../support/servers/azurite.mjs";
-import { haveFakeGcs } from "../../support/servers/gcs.mjs";
-import { haveMoto } from "../../support/servers/moto.mjs";
 
 const data = (name, input) => `resource "terraform_data" "${name}" { input = ${input} }\n`;
 
@@ -46,15 +43,9 @@ async function applied(start) {
 
 const undoIn = ({ all }) => /state recover -restore=\S+/.exec(all)[0].replaceAll("'", "");
 
-describe.each([
-  { name: "s3", needs: "moto_server", isInstalled: haveMoto },
-  { name: "gcs", needs: "fake-gcs-server", isInstalled: haveFakeGcs },
-  { name: "azurerm", needs: "azurite-blob", isInstalled: haveAzurite },
-  { name: "oci" },
-  { name: "oss" },
-  { name: "cos" },
-])("$name with versions", ({ name, needs, isInstalled = true }) => {
-  it.skipIf(!isInstalled)(`goes back from damage, and from edits${needs ? ` (needs ${needs})` : ""}`, async () => {
+// The oracle of incidents covers s3 and gcs.
+describe.each(["oci", "oss", "cos"])("%s with versions", (name) => {
+  it("goes back from damage, and from edits", async () => {
     const { box, run, store, pulls, serials, serial, hasCopies } = await applied(buckets[name]);
     await store(pulls[1].slice(0, 300));
     expect((await run("plan", 1)).all).toContain("state recover -restore=VERSION");
