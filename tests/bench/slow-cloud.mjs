@@ -15,6 +15,7 @@ const { values: options } = parseArgs({
     release: { type: "string" },
     runs: { type: "string", default: "1" },
     latency: { type: "string", default: "300" },
+    slowdown: { type: "string", default: "1" },
     "time-scale": { type: "string", default: "0.3" },
     help: { type: "boolean", default: false },
   },
@@ -34,24 +35,31 @@ if (options.help || !caseNames.every((name) => name in cases) || !sideNames.ever
   --release PROGRAM    An earlier landform. The command exits with 2 if its plans or its reads differ.
   --runs N             Run the sides in turn N times, and show each one's run with the median time.
   --latency MS         The time of one request. The default is 300.
+  --slowdown N         Stretches requests, quotas and back-off alike, so that processor time matters less.
   --time-scale N       Multiplies the time of creations. With the default of 0.3, a cluster takes 162 seconds.`);
   process.exit(options.help ? 0 : 1);
 }
 
-const usualCloud = { ...instantCloud, latency_ms: Number(options.latency), time_scale: Number(options["time-scale"]) };
+const usualCloud = {
+  ...instantCloud,
+  latency_ms: Number(options.latency),
+  slowdown: Number(options.slowdown),
+  time_scale: Number(options["time-scale"]),
+};
 const states = new Map();
 
-async function stateOf(shape, services) {
-  const key = `${shape} ${services}`;
-  if (!states.has(key)) states.set(key, await seedState(landform, shape, services));
+async function stateOf(chosen, services) {
+  const key = `${chosen.shape} ${chosen.source} ${services}`;
+  if (!states.has(key)) states.set(key, await seedState(landform, chosen, services));
   return states.get(key);
 }
 
-async function measureSide(side, { shape, cloud, tuning, isApply }, services) {
-  const files = filesOf(shape, services, { ...usualCloud, ...cloud });
+async function measureSide(side, chosen, services) {
+  const { cloud, tuning, isApply } = chosen;
+  const files = filesOf(chosen, services, { ...usualCloud, ...cloud });
   if (side === "tuned") files["landform.hcl"] = tuning;
   if (isApply) return measureApply(programs[side], files);
-  return measurePlan(programs[side], { ...files, "terraform.tfstate": await stateOf(shape, services) });
+  return measurePlan(programs[side], { ...files, "terraform.tfstate": await stateOf(chosen, services) });
 }
 
 /** Each side's result, by its name. */

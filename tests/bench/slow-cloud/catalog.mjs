@@ -19,6 +19,9 @@ export const quotas = {
   kubernetes: { burst: 100, perSecond: 50 },
 };
 
+/** The quota of a cloud that counts all requests together. */
+export const sharedQuota = { burst: 50, perSecond: 35 };
+
 /** A read makes `requests` one after another, and a creation takes `seconds`. */
 export const types = {
   network: { service: "compute", requests: 5, seconds: 12 },
@@ -64,3 +67,30 @@ export const types = {
 
 /** The slow data source. */
 export const report = { service: "storage", requests: 60 };
+
+/** How the names of each service's types start in the AWS provider. */
+const awsWords = {
+  compute: "ec2",
+  identity: "iam",
+  balancing: "lb",
+  containers: "ecs",
+  scaling: "appautoscaling",
+  logs: "cloudwatch_log",
+  monitoring: "cloudwatch",
+  dns: "route53",
+  storage: "s3",
+  queues: "sqs",
+  tables: "dynamodb",
+  clusters: "eks",
+  databases: "db",
+  keys: "kms",
+  kubernetes: "kubernetes",
+};
+
+/** The types that take minutes to create have their real names. */
+const slowNames = { balancer: "aws_lb", database: "aws_db_instance", nat: "aws_nat_gateway" };
+
+/** The provider stands for `hashicorp/aws`, so that landform's rules for that provider apply. */
+export const awsNameOf = (type) => slowNames[type] ?? `aws_${awsWords[(types[type] ?? report).service]}_${type}`;
+
+export const sources = { aws: "registry.terraform.io/hashicorp/aws", unlisted: "example.test/bench/aws" };

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
-import { quotas } from "./catalog.mjs";
+import { quotas, sharedQuota } from "./catalog.mjs";
 import { createQuota } from "./quota.mjs";
 
 const longestBackOffSeconds = 20;
@@ -14,16 +14,19 @@ const now = () => performance.timeOrigin + performance.now();
 
 /** `settings` are the arguments of the provider's block. */
 export function connect(settings) {
-  const accepts = Object.fromEntries(Object.entries(quotas).map(([name, quota]) => [name, createQuota(quota)]));
+  const wait = (ms) => setTimeout(ms * settings.slowdown);
+  const slowed = ({ burst, perSecond }) => createQuota({ burst, perSecond: perSecond / settings.slowdown });
+  const shared = settings.shared_quota ? slowed(sharedQuota) : undefined;
+  const accepts = Object.fromEntries(Object.entries(quotas).map(([name, quota]) => [name, shared ?? slowed(quota)]));
   const log = (call) => appendFileSync(settings.log, `${JSON.stringify({ ...call, end: now() })}\n`);
 
   /** Returns how often the request was refused. The back-off is that of the AWS SDK for Go. */
   async function send(service, label) {
     for (let refused = 0; ; refused++) {
       const isAccepted = !settings.quotas || accepts[service]();
-      if (settings.latency_ms > 0) await setTimeout(settings.latency_ms);
+      if (settings.latency_ms > 0) await wait(settings.latency_ms);
       if (isAccepted) return refused;
-      await setTimeout(1000 * Math.min(chanceOf(`${label} ${refused}`) * 2 ** (refused + 1), longestBackOffSeconds));
+      await wait(1000 * Math.min(chanceOf(`${label} ${refused}`) * 2 ** (refused + 1), longestBackOffSeconds));
     }
   }
 

@@ -6,18 +6,29 @@ import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "../../support/directories.mjs";
 import { createWorkplace } from "../shapes/workplace.mjs";
 import { summarizeCalls } from "./calls.mjs";
-import { filesOf, logName, providerAddress } from "./platform.mjs";
+import { sources } from "./catalog.mjs";
+import { filesOf, logName } from "./platform.mjs";
 
-export const instantCloud = { latency_ms: 0, time_scale: 0, quotas: false, drift: false };
+export const instantCloud = {
+  latency_ms: 0,
+  time_scale: 0,
+  slowdown: 1,
+  quotas: false,
+  shared_quota: false,
+  drift: false,
+};
 
 const mirror = createMirror();
 
 function createMirror() {
   const platform = `${process.platform}_${process.arch === "x64" ? "amd64" : process.arch}`;
-  const program = `${providerAddress}/1.0.0/${platform}/terraform-provider-cloud_v1.0.0`;
   const script = fileURLToPath(new URL("provider.mjs", import.meta.url));
-  const directory = temporaryDirectory({ [program]: `#!/bin/sh\nexec "${process.execPath}" "${script}"\n` });
-  chmodSync(path.join(directory, program), 0o755);
+  const programs = Object.values(sources).map((source) => [
+    `${source}/5.100.0/${platform}/terraform-provider-aws_v5.100.0`,
+    `#!/bin/sh\nexec "${process.execPath}" "${script}" ${source}\n`,
+  ]);
+  const directory = temporaryDirectory(Object.fromEntries(programs));
+  for (const [program] of programs) chmodSync(path.join(directory, program), 0o755);
   return directory;
 }
 
@@ -33,8 +44,8 @@ async function inNewDirectory(program, files, use) {
 }
 
 /** The text of the state after an apply against an instant cloud. */
-export function seedState(program, shape, services) {
-  return inNewDirectory(program, filesOf(shape, services, instantCloud), async (work) => {
+export function seedState(program, chosen, services) {
+  return inNewDirectory(program, filesOf(chosen, services, instantCloud), async (work) => {
     await work.run("apply -auto-approve");
     return work.read("terraform.tfstate");
   });

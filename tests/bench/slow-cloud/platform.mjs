@@ -1,14 +1,13 @@
 // The configurations. A platform has 92 shared objects, and 29 for each service.
-import { types } from "./catalog.mjs";
+import { awsNameOf, sources, types } from "./catalog.mjs";
 
-export const providerAddress = "example.test/bench/cloud";
 export const logName = "calls.jsonl";
 
 export const objectsOf = (services) => 92 + 29 * services;
 
 const requirement = `terraform {
   required_providers {
-    cloud = { source = "${providerAddress}" }
+    aws = { source = "${sources.aws}" }
   }
 }
 `;
@@ -16,7 +15,7 @@ const requirement = `terraform {
 /** A block of `count` objects. Each of `needs` is an input such as `var.network`, or a block such as `role.task`. */
 function resource(address, count, ...needs) {
   const [type, name] = address.split(".");
-  return `resource "cloud_${type}" "${name}" {
+  return `resource "${awsNameOf(type)}" "${name}" {
   count = ${count}
   name  = "\${var.name}-${name}-\${count.index}"
   needs = flatten([${needs.map(idsOf).join(", ")}])
@@ -24,7 +23,7 @@ function resource(address, count, ...needs) {
 `;
 }
 
-const idsOf = (need) => (need.startsWith("var.") ? need : `cloud_${need}[*].id`);
+const idsOf = (need) => (need.startsWith("var.") ? need : `${need.replace(/^\w+/, awsNameOf)}[*].id`);
 
 function moduleOf(inputs, blocks, outputs = {}) {
   return [
@@ -160,7 +159,7 @@ locals {
 
 function providerBlock(settings, ...lines) {
   const given = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
-  return `provider "cloud" {\n  ${[`log = abspath("${logName}")`, ...given, ...lines].join("\n  ")}\n}\n`;
+  return `provider "aws" {\n  ${[`log = abspath("${logName}")`, ...given, ...lines].join("\n  ")}\n}\n`;
 }
 
 /** Each gives the files for a number of services. The roles are numerous, and need nothing, so Terraform reads them early. */
@@ -171,13 +170,13 @@ const shapes = {
   }),
   "waiting data source": (services) => ({
     ...platform(services),
-    "waiting.tf": `data "cloud_report" "roles" {\n  needs = local.roles\n}\n`,
+    "waiting.tf": `data "${awsNameOf("report")}" "roles" {\n  needs = local.roles\n}\n`,
   }),
   "waiting provider": (services, settings) => ({
     ...platform(services),
     "waiting.tf": `${providerBlock(settings, 'alias = "inner"', 'token = sha1(join(",", local.roles))')}
-resource "cloud_manifest" "this" {
-  provider = cloud.inner
+resource "${awsNameOf("manifest")}" "this" {
+  provider = aws.inner
   count    = ${5 * services}
   name     = "manifest-\${count.index}"
 }
@@ -186,13 +185,15 @@ resource "cloud_manifest" "this" {
 };
 
 /** `settings` are the arguments of the provider. */
-export function filesOf(shape, services, settings) {
-  return { "provider.tf": requirement + providerBlock(settings), ...shapes[shape](services, settings) };
+export function filesOf({ shape, source = sources.aws }, services, settings) {
+  const files = { "provider.tf": requirement + providerBlock(settings), ...shapes[shape](services, settings) };
+  return Object.fromEntries(Object.entries(files).map(([name, text]) => [name, text.replace(sources.aws, source)]));
 }
 
 /** A rule for each of the three slowest objects. */
 export const takesRules = Object.entries({ cluster: "cluster", database: "database", edge: "balancer" })
   .map(
-    ([module, type]) => `lifecycle "module.${module}.cloud_${type}.this" {\n  takes = "${types[type].seconds}s"\n}\n`,
+    ([module, type]) =>
+      `lifecycle "module.${module}.${awsNameOf(type)}.this" {\n  takes = "${types[type].seconds}s"\n}\n`,
   )
   .join("");

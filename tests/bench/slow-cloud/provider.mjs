@@ -1,9 +1,8 @@
-// The provider of the simulated cloud, as a plugin that every tool starts in the same way.
+// The provider of the simulated cloud, as a plugin that every tool starts in the same way. Its argument is its address.
 import { attr, defineDataSource, defineProvider, defineResource, types as valueTypes } from "landform/provider-sdk";
 import { serveProvider } from "landform/provider-sdk/serve";
-import { report, types } from "./catalog.mjs";
+import { awsNameOf, report, types } from "./catalog.mjs";
 import { chanceOf, connect } from "./cloud.mjs";
-import { providerAddress } from "./platform.mjs";
 
 const schema = {
   id: attr.string({ computed: true, useStateForUnknown: true }),
@@ -21,7 +20,7 @@ function drifted(object) {
 
 const resources = Object.entries(types).map(([type, costs]) =>
   defineResource({
-    type: `cloud_${type}`,
+    type: awsNameOf(type),
     schema,
     async create({ planned, client }) {
       const id = `${type}/${planned.name}`;
@@ -38,7 +37,7 @@ const resources = Object.entries(types).map(([type, costs]) =>
 );
 
 const slowDataSource = defineDataSource({
-  type: "cloud_report",
+  type: awsNameOf("report"),
   schema: { id: attr.string({ computed: true }), needs: schema.needs },
   async read({ config, client }) {
     await client.read("report", report);
@@ -47,13 +46,15 @@ const slowDataSource = defineDataSource({
 });
 
 const provider = defineProvider({
-  name: "cloud",
-  version: "1.0.0",
+  name: "aws",
+  version: "5.100.0",
   schema: {
     log: attr.string({ required: true }),
     latency_ms: attr.number({ required: true }),
     time_scale: attr.number({ required: true }),
+    slowdown: attr.number({ required: true }),
     quotas: attr.bool({ required: true }),
+    shared_quota: attr.bool({ required: true }),
     drift: attr.bool({ required: true }),
     token: attr.string({ optional: true }),
   },
@@ -62,4 +63,4 @@ const provider = defineProvider({
   dataSources: [slowDataSource],
 });
 
-await serveProvider(provider, providerAddress);
+await serveProvider(provider, process.argv[2]);

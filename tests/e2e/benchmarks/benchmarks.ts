@@ -128,6 +128,11 @@ const tools: readonly Benchmark[] = [
     prints: /\| same-read \| downloads \| 1 /,
   },
   {
+    script: "random-states.mjs",
+    options: "--sets second --states 1",
+    prints: /\| second \| 100 ms, quotas \| \d/,
+  },
+  {
     script: "slow-cloud.mjs",
     options: "--cases quotas,apply --services 1 --latency 1 --time-scale 0.0001 --sides terraform,tuned",
     needs: ["terraform"],

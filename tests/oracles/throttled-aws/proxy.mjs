@@ -36,8 +36,8 @@ async function forward(target, { method, url, headers }, body) {
   return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
 }
 
-/** It only passes requests on, until `remember` and `throttle` are called. */
-export async function startProxy(target) {
+/** It only passes requests on, until `remember` and `throttle` are called. `slowdown` stretches latency and quotas. */
+export async function startProxy(target, slowdown) {
   let answers;
   let limits;
 
@@ -50,9 +50,9 @@ export async function startProxy(target) {
 
   async function askSlowly(incoming, body) {
     const [, service] = /\/(\w+)\/aws4_request/.exec(incoming.headers.authorization);
-    const isAccepted = limits.accepts[service]();
+    const isAccepted = limits.accepts[service]?.() ?? true;
     limits.counts[isAccepted ? "accepted" : "refused"]++;
-    await setTimeout(latencyMs);
+    await setTimeout(latencyMs * slowdown);
     return isAccepted ? ask(incoming, body) : services[service].refusal;
   }
 
@@ -69,9 +69,10 @@ export async function startProxy(target) {
       answers = new Map();
     },
 
-    /** Start with full quotas. The result counts the requests from now on. */
-    throttle() {
-      const accepts = Object.entries(services).map(([name, { quota }]) => [name, createQuota(quota)]);
+    /** Start to delay answers, with full quotas or none. The result counts the requests from now on. */
+    throttle(hasQuotas) {
+      const slowed = ({ burst, perSecond }) => createQuota({ burst, perSecond: perSecond / slowdown });
+      const accepts = hasQuotas ? Object.entries(services).map(([name, { quota }]) => [name, slowed(quota)]) : [];
       limits = { accepts: Object.fromEntries(accepts), counts: { accepted: 0, refused: 0 } };
       return limits.counts;
     },
