@@ -7,6 +7,7 @@ export type { OtherWorkspaces, PlannedWorkspace, WorkspaceDependency } from "@la
 export {
   acceptInKept,
   addressesLeftToReplace,
+  announcePlan,
   chooseDialect,
   discardInKept,
   type ExtraFlags,

@@ -5,7 +5,7 @@ const tasksPerTurn = 50;
  * without I/O would otherwise hold up signals, timers and the I/O of other tasks until the last of them is done.
  */
 export class Limiter {
-  readonly #limit: number;
+  readonly limit: number;
   readonly #outer: Limiter | undefined;
   #free: number;
   readonly #line: (() => void)[] = [];
@@ -16,8 +16,8 @@ export class Limiter {
   /** A task also needs a place in `outer`, which it does not take while it waits for one here. */
   constructor(limit: number, outer?: Limiter) {
     this.#outer = outer;
-    this.#limit = Math.max(1, limit);
-    this.#free = this.#limit;
+    this.limit = Math.max(1, limit);
+    this.#free = this.limit;
   }
 
   /** A lower limit for some of the tasks, which also count for this one. */
@@ -54,7 +54,7 @@ export class Limiter {
         if (item !== undefined) results[index] = await this.run(() => task(item, index), rank);
       }
     };
-    await Promise.all(Array.from({ length: Math.min(items.length, this.#limit) }, worker));
+    await Promise.all(Array.from({ length: Math.min(items.length, this.limit) }, worker));
     return results;
   }
 

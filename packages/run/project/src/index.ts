@@ -192,6 +192,7 @@ export {
   type RunOptions,
   validateProject,
 } from "./run-operation.js";
+export { announcePlan } from "./running-plans.js";
 export type { StateCopy } from "./state/copy-history.js";
 export { discardAddresses } from "./state/discard-addresses.js";
 export { findLocking } from "./state/find-locking.js";

@@ -12,8 +12,8 @@ export interface ProviderFacts {
  * `docs/contributing/design/wide-reads.md` lists the evidence that a row needs.
  */
 export interface WideReadFacts {
-  /** The releases that repeat throttled requests for long enough, as a version constraint. */
-  readonly versions: string;
+  /** The first release that repeats throttled requests for long enough. */
+  readonly since: string;
   /** The arguments of the provider block that can lower its retries. Each function accepts the numbers that do not. */
   readonly retryArguments: Readonly<Record<string, (value: number) => boolean>>;
   /** Each service, with the first one or two words of its types after the provider's name. Two words win over one. */
@@ -27,7 +27,7 @@ export interface WideReadFacts {
 const aws: ProviderFacts = {
   wideReads: {
     // Earlier releases have a token bucket that ends the retries early.
-    versions: ">= 5.42.0",
+    since: "5.42.0",
     // The provider takes 0 as "not set". It always passes a number of attempts to the SDK, which therefore ignores
     // `AWS_MAX_ATTEMPTS` and the `max_attempts` of a profile.
     retryArguments: {

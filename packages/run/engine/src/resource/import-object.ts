@@ -6,6 +6,7 @@ import type { ImportedObject } from "@landform/provider-protocol";
 import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import type { ResolvedImport } from "../refactoring/resolved-import.js";
+import { gatedCall } from "./call-gate.js";
 import { writeOnlyIsNull } from "./check-write-only.js";
 import { offerDeferral } from "./deferral/deferral-sink.js";
 import { formatIdentity } from "./format-identity.js";
@@ -57,12 +58,17 @@ async function askProvider(
     diags.add(errorAt(undefined, `unknown identity type ${quoted(block.typeName)}`, ""));
     return [];
   }
-  const response = await block.provider.provider.importResourceState({
+  const sent = {
     typeName: block.typeName,
     ...(id === undefined ? {} : { id }),
     ...(identity === undefined ? {} : { identity }),
     ...offerDeferral(block.deferrals),
+  };
+  const response = await gatedCall(block, {
+    kind: "import",
+    send: () => block.provider.provider.importResourceState(sent),
   });
+  if (response === undefined) return [];
   reportFromProvider(response.diagnostics, withSent(aboutInstance(instance), instance, importSecret(request)), diags);
   if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return [];
   const problem = problemWith(request, response.imported);

@@ -16,6 +16,7 @@ import type { PlanResourceResponse } from "@landform/provider-protocol";
 import { assertPlanValid, formatProblem, plannedUnknownObject, proposedNew, withoutWriteOnly } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
+import { gatedCall } from "./call-gate.js";
 import { isShallowEnough } from "./check-depth.js";
 import { writeOnlyIsNull } from "./check-write-only.js";
 import { offerDeferral } from "./deferral/deferral-sink.js";
@@ -125,7 +126,7 @@ async function askForPlan(
     withoutIgnoredChanges(instance, markedPrior, markedConfig, schema),
   );
   const priorValue = withoutMarksDeep(markedPrior).value;
-  const response = await block.provider.provider.planResourceChange({
+  const request = {
     typeName: block.typeName,
     priorState: priorValue,
     proposedNewState: proposedNew(schema, priorValue, config, proposalRules(block.dialect)),
@@ -136,7 +137,12 @@ async function askForPlan(
     ...(prior?.identity === undefined ? {} : { priorIdentity: prior.identity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
+  };
+  const response = await gatedCall(block, {
+    kind: "plan",
+    send: () => block.provider.provider.planResourceChange(request),
   });
+  if (response === undefined) return undefined;
   reportFromProvider(
     response.diagnostics,
     withSent({ body: written.body, address: name }, instance, markedConfig, markedPrior),
@@ -246,7 +252,7 @@ async function planReplacement(
   const priorIdentity = hasFeature(block.dialect, "replacementKeepsIdentity")
     ? answeredIdentity(instance, first.response.plannedIdentity)
     : undefined;
-  const response = await block.provider.provider.planResourceChange({
+  const request = {
     typeName: block.typeName,
     priorState: prior,
     proposedNewState: proposedNew(schema, prior, config, proposalRules(block.dialect)),
@@ -256,7 +262,12 @@ async function planReplacement(
     ...(priorIdentity && { priorIdentity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
+  };
+  const response = await gatedCall(block, {
+    kind: "plan",
+    send: () => block.provider.provider.planResourceChange(request),
   });
+  if (response === undefined) return undefined;
   if (hasErrors(response.diagnostics)) {
     reportFromProvider(
       response.diagnostics,

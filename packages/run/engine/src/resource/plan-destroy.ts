@@ -4,6 +4,7 @@ import { hasFeature } from "@landform/dialect";
 import type { ActionReason } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
+import { gatedCall } from "./call-gate.js";
 import { offerDeferral } from "./deferral/deferral-sink.js";
 import type { PlannedChange } from "./plan-change.js";
 import { aboutInstance, reportFromProvider, withSent } from "./provider-diagnostics.js";
@@ -48,7 +49,7 @@ export async function planDestroy(
   if (block.provider.schemas.capabilities.planDestroy !== true) {
     return { change, requiredReplace: [], private: object.private };
   }
-  const response = await block.provider.provider.planResourceChange({
+  const request = {
     typeName: block.typeName,
     priorState: withoutMarksDeep(object.value).value,
     proposedNewState: after,
@@ -58,7 +59,12 @@ export async function planDestroy(
     ...(object.identity === undefined ? {} : { priorIdentity: object.identity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
+  };
+  const response = await gatedCall(block, {
+    kind: "plan",
+    send: () => block.provider.provider.planResourceChange(request),
   });
+  if (response === undefined) return undefined;
   reportFromProvider(response.diagnostics, withSent(aboutInstance(instance), instance, undefined, object.value), diags);
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) return { change, requiredReplace: [], private: object.private };

@@ -12,6 +12,7 @@ import { hasFeature } from "@landform/dialect";
 import type { OpenEphemeralResponse } from "@landform/provider-protocol";
 import { assertPlanValid, formatProblem, plannedUnknownObject } from "@landform/schema";
 import { errorAt } from "../../diagnostics.js";
+import { gatedCall } from "../call-gate.js";
 import { conditionsHold } from "../checks/instance-conditions.js";
 import { offerDeferral } from "../deferral/deferral-sink.js";
 import { evaluateConfig } from "../evaluate-config.js";
@@ -89,12 +90,15 @@ async function openNow(
   reportFromProvider(validated.diagnostics, about, diags);
   if (hasErrors(validated.diagnostics)) return undefined;
   const mustMatch = hasFeature(block.dialect, "ephemeralResultsMatchConfig");
+  const send = () => provider.openEphemeral({ ...request, ...offerDeferral(block.deferrals) });
   const response = await withEphemeralEvents(instance, "open", {
-    work: () => provider.openEphemeral({ ...request, ...offerDeferral(block.deferrals) }),
+    work: () => gatedCall(block, { kind: "open", send }),
     hasFailed: (answer) =>
+      answer === undefined ||
       hasErrors(answer.diagnostics) ||
       (!mustMatch && answer.deferred === undefined && problemWith(instance, answer) !== undefined),
   });
+  if (response === undefined) return undefined;
   reportFromProvider(response.diagnostics, about, diags);
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) return laterValue(instance, markedConfig);

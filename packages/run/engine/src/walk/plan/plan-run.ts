@@ -46,7 +46,7 @@ export interface PlanRun extends Run {
   readonly results: PlanResults;
   /** The groups of remote states that may share a download, by their dependencies. */
   readonly readGroups: Map<string, object>;
-  /** For early reads: `limiter`, or a wider one around it if the context has `readParallelism`. */
+  /** For early reads: `limiter`, or a wider one around it if the context has `readParallelism` or `wideReads`. */
   readonly readLimiter: Limiter;
   readonly earlyReads?: EarlyReader | undefined;
   readonly moveTrial?: MoveTrial | undefined;
