@@ -6,7 +6,7 @@ import { type ReadKind, Strain } from "./strain.js";
 
 export const wideLimit = 24;
 /** Terraform's limit for all calls. No service gets more, and the brake returns to it. */
-export const usualLimit = 10;
+const usualLimit = 10;
 
 /** How long a quota gets to recover from the calls beyond the usual limit. */
 const recoveryMs = 1000;
