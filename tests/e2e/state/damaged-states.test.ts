@@ -104,6 +104,29 @@ it("hides what the newest readable version marks", async () => {
   expect([stdout.includes("terraform_data.db"), stdout.includes("planted")]).toEqual([true, false]);
 });
 
+it("hides a secret key among the objects that a restore would forget", async () => {
+  const box = sandbox();
+  const apply = async (root) => expect((await box.run([`-chdir=${root}`, "apply", "-auto-approve"])).code).toBe(0);
+  box.write({
+    "db/main.tf": 'output "token" {\n value = "planted-secret"\n sensitive = true\n}',
+    "app/main.tf": data("db", 1),
+  });
+  await apply("db");
+  await apply("app");
+  box.write({
+    "app/first.json": box.read("app/terraform.tfstate"),
+    "app/keyed.tf": `data "terraform_remote_state" "db" {
+        backend = "local"
+        config = { path = "../db/terraform.tfstate" }
+      }
+      resource "terraform_data" "keyed" { for_each = toset([data.terraform_remote_state.db.outputs.token]) }`,
+  });
+  await apply("app");
+  const { stderr } = await box.run(["-chdir=app", "state", "recover", "-restore=first.json"]);
+  expect(stderr).toContain('terraform_data.keyed["(sensitive value 1)"]');
+  expect(stderr).not.toContain("planted");
+});
+
 it("keeps a copy and the damaged bytes in a bucket without versions", async () => {
   const { run, store, hasCopies } = await applied(servers.oci);
   const undo = undoIn(await run("state rm terraform_data.later"));

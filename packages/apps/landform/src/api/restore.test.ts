@@ -77,7 +77,7 @@ describe("a damaged state without versions", () => {
 
   it.each([{ CI: "true" }, { LANDFORM_STATE_COPIES: "off" }])("needs a backup file with %o", async (env) => {
     const { server, state } = await applied(env);
-    server.state = Buffer.from('{"version": 4, "serial": 70, "lin');
+    server.state = Buffer.from(`{"version": 4, "serial": 70, "lineage": "${JSON.parse(server.text).lineage}", "out`);
     await expect(state.restore("good.json", { autoApprove: true })).rejects.toThrow("-backup=FILE");
     await state.restore("good.json", { autoApprove: true, backupPath: "damaged.json" });
     expect(readFileSync("app/damaged.json", "utf8")).toContain('"serial": 70');
@@ -91,8 +91,51 @@ describe("a damaged state without versions", () => {
     server.state = text && Buffer.from(text);
     const [copy] = await state.copies();
     await state.restore(copy.id, { autoApprove: text !== undefined });
-    expect([await state.list(), JSON.parse(server.text).serial]).toEqual([[address("a")], serial + 1]);
+    expect(await state.list()).toEqual([address("a")]);
+    expect(JSON.parse(server.text).serial).toBeGreaterThan(serial);
   });
+
+  it.each([
+    ["deleted", () => undefined],
+    ["junk", () => "junk"],
+    ["cut off within its serial", (text) => text.replace(/("serial": ?\d).*/s, "$1")],
+    ["another state", () => '{"version": 4, "serial": 1, "lineage": "other", "resources": []}'],
+  ])("that is %s twice does not revive a plan that was applied in between", async (_, damage) => {
+    const { server, project, state } = await applied();
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
+    async function loseAndRestore() {
+      const text = damage(server.text);
+      server.state = text && Buffer.from(text);
+      vi.setSystemTime(Date.now() + 60_000);
+      await state.restore("good.json", { autoApprove: true });
+    }
+    await loseAndRestore();
+    const plan = await project.plan({ variables: { names: ["a", "b"] } });
+    await plan.save("used.tfplan");
+    await project.apply(plan);
+    const { serial } = JSON.parse(server.text);
+    await loseAndRestore();
+    expect(JSON.parse(server.text).serial).toBeGreaterThan(serial);
+    await expect(project.apply(await project.loadPlan("used.tfplan"))).rejects.toThrow("Saved plan is stale");
+  });
+});
+
+it("exceeds the serial of a deleted local state, which its backup does not tell", async () => {
+  const project = await opened();
+  for (const names of [["a"], ["a", "b", "c"]]) await project.apply({ variables: { names } });
+  const serial = () => JSON.parse(readFileSync("app/terraform.tfstate", "utf8")).serial;
+  const lost = serial();
+  rmSync("app/terraform.tfstate");
+  await project.state.restore("terraform.tfstate.backup");
+  expect(serial()).toBeGreaterThan(lost);
+});
+
+it("counts on from a serial that is known", async () => {
+  const { server, state } = await applied();
+  const { serial } = JSON.parse(server.text);
+  await state.restore("good.json");
+  expect(JSON.parse(server.text).serial).toBe(serial + 1);
 });
 
 it("keeps the release of a version that replaces a lost state, which could not choose the dialect", async () => {

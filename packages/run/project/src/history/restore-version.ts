@@ -12,6 +12,7 @@ import {
 } from "@landform/state";
 import { lackedObjects } from "../operations/lacked-objects.js";
 import { pushState } from "../operations/push-state.js";
+import { hideKeys } from "../plan/hidden-keys.js";
 import type { Project } from "../project.js";
 import { distinct } from "../state/assess-journals.js";
 import { noSuchCopy } from "../state/copy-messages.js";
@@ -20,7 +21,7 @@ import { findLastReadable } from "../state/last-readable.js";
 import type { StateSession } from "../state/state-session.js";
 import { describeDamage } from "./damage-warnings.js";
 import { findVersion } from "./find-version.js";
-import { highestSerial } from "./highest-serial.js";
+import { restoredSerial } from "./restored-serial.js";
 import { type ReadVersion, VersionReader } from "./version-reader.js";
 
 export interface RestoreOptions {
@@ -39,7 +40,7 @@ export interface Restored {
 }
 
 /**
- * Replace the state with what `findVersion` finds by `name`, under a serial above every kept one. The value is undefined
+ * Replace the state with what `findVersion` finds by `name`, under a serial that it has not had. The value is undefined
  * after an error.
  */
 export async function restoreVersion(
@@ -65,19 +66,19 @@ export async function restoreVersion(
 
   const risks = [
     ...(manager.damage ? [`${describeDamage(manager.damage)} It may have had objects that this version lacks.`] : []),
-    ...(lacked.length > 0 && origin !== "undo" ? [describeLacked(lacked)] : []),
+    ...(lacked.length > 0 && origin !== "undo" ? [hideKeys(describeLacked(lacked), project)] : []),
   ].join("\n\n");
   if (risks !== "" && typeof approve === "string") return failed(`${risks}\n\n${approve}`);
   if (risks !== "" && typeof approve !== "string" && !(await approve(risks)))
     return failed("The restore was cancelled, and the state is unchanged.");
 
-  const { serial, problem } = await highestSerial(reader);
-  if (problem?.kind === "failed" && !manager.exists) return { value: undefined, diagnostics: [problem.problem] };
-  if (problem !== undefined && !manager.exists) warnings.push(unknownSerials(problem.problem));
+  const serial = await restoredSerial(reader, file, origin === "undo");
+  if (serial.kind !== "done") return { value: undefined, diagnostics: [serial.problem] };
   // Objects that an interrupted run may have created stay listed.
   const state = withUnknownCreates(file.state, distinct([...unknownCreatesIn(file.state), ...unknownCreatesIn(known)]));
-  const restoredSerial = Math.max(serial, file.serial) + 1;
-  const saved = await pushState(session, { ...file, state, journal: undefined }, true, { restoredSerial });
+  const saved = await pushState(session, { ...file, state, journal: undefined }, true, {
+    restoredSerial: serial.value,
+  });
   const diagnostics = [...warnings, ...saved, ...(await copies.confirm())];
   return { value: hasErrors(saved) ? undefined : value, diagnostics };
 }
@@ -140,14 +141,6 @@ function failed(detail: string): WithDiagnostics<undefined> {
 
 function restoreError(detail: string): Diagnostic {
   return { severity: "error", summary: "Failed to restore the state", detail };
-}
-
-function unknownSerials({ detail }: Diagnostic): Diagnostic {
-  return {
-    severity: "warning",
-    summary: "The restored state may repeat a serial",
-    detail: `Delete the plans that were saved for this state, because they may not count as stale. The serials of its versions cannot be read:\n\n${detail}`,
-  };
 }
 
 const overtaken: Diagnostic = {

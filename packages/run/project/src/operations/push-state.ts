@@ -52,7 +52,6 @@ export async function pushState(
   { restoredSerial }: { readonly restoredSerial?: number } = {},
 ): Promise<readonly Diagnostic[]> {
   const { manager } = session;
-  const base = session.latest;
   const isRestore = restoredSerial !== undefined;
   const refusal = manager.replace(file, { force: force || session.completesRecovery(file) });
   if (refusal !== undefined) {
@@ -71,6 +70,8 @@ export async function pushState(
     minimumSerial: restoredSerial ?? (exists ? storedSerial + 1 : 0),
   });
   const next = hasErrors(saved) ? undefined : manager.stored;
+  // Other runs have written the serials that a restore skips, so its marks say nothing about them.
+  const base = next && { lineage: next.lineage, serial: next.serial - 1 };
   const warnings = next ? await session.marks.afterPush(base, next, isRestore ? file : undefined) : [];
   return [...kept, ...saved, ...warnings];
 }

@@ -187,6 +187,11 @@ export class StateSession {
     return localHistory({ stateFile, directory: project.directory }, this.copies.history, this.manager);
   }
 
+  /** Whether `history` is the backend's. The files of a local state lack most writes. */
+  get hasBackendHistory(): boolean {
+    return this.#parts.store.history !== undefined;
+  }
+
   /** Set with `acceptsDamage`, if the state is damaged or missing and a readable version is kept. */
   get lastReadable(): LastReadable | undefined {
     return this.#lastReadable;
