@@ -44,6 +44,9 @@ interface ReadLimits {
   readonly higherLimit?: number;
 }
 
+/** `read_parallelism` turns off the brake and the repeats of a wide plan, so it must save more than this share of its time. */
+const worthwhileShare = 0.1;
+
 export function planTimings(
   reads: readonly TimedRead[],
   elapsedMs: number,
@@ -67,9 +70,13 @@ export function planTimings(
         };
   const higherBound = { limit: higherLimit, leastMs: leastAt(higherLimit) };
   const refreshes = reads.filter(({ resource }) => resource.mode === "managed").length;
+  const leastGainMs = limitPerService === undefined ? 0 : worthwhileShare * elapsedMs;
   // After the brake, more reads at once would be bad advice.
   const couldGain =
-    brake === undefined && higherLimit > limit && refreshes > limit && higherBound.leastMs < bound.leastMs;
+    brake === undefined &&
+    higherLimit > limit &&
+    refreshes > limit &&
+    bound.leastMs - higherBound.leastMs > leastGainMs;
   return {
     operation: "plan",
     elapsedMs: Math.round(elapsedMs),

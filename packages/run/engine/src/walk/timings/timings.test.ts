@@ -160,6 +160,12 @@ describe("the bound of a plan that reads widely", () => {
     expect(higherBound).toEqual({ limit: 48, leastMs: 500 });
   });
 
+  it("suggests a higher limit only if that could save a tenth of the plan", () => {
+    const all = ["aws.ec2", "aws.iam", "aws.s3"].flatMap((each) => reads(each, 80));
+    expect(planTimings(all, 4000, limits).higherBound).toEqual({ limit: 48, leastMs: 500 });
+    expect(planTimings(all, 6000, limits).higherBound).toBeUndefined();
+  });
+
   it("suggests no higher limit after the brake", () => {
     const brake = { afterMs: 900, limit: 10, cause: "slowReads" };
     const timings = planTimings(reads("aws.ec2", 200), 3000, { ...limits, brake });
