@@ -30,7 +30,7 @@ export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file
 export { type LifecycleRuleConfig, onlyStatesDuration } from "./lifecycle-rule.js";
 export type { ConfigFiles } from "./load/config-files.js";
 export { directoryFromRoot } from "./load/directory-from-root.js";
-export { isOverrideFile, isQueryFile, isStacksFile, selectFiles } from "./load/file-selection.js";
+export { isOverrideFile, isQueryFile, isStackDirectory, isStacksFile, selectFiles } from "./load/file-selection.js";
 export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
 export {
   decodeLandformFile,
@@ -85,6 +85,7 @@ export {
   unprotectedMoveError,
   writtenProtection,
 } from "./protection.js";
+export type { RemovedComponent, StackComponents } from "./stack-components.js";
 export { checkTestProviders } from "./tests/check-test-providers.js";
 export { formatOverrideTarget } from "./tests/format-override-target.js";
 export { loadTestFiles } from "./tests/load-test-files.js";

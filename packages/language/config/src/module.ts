@@ -19,6 +19,7 @@ import type { EncryptionConfig } from "./encryption/encryption.js";
 import type { TypeConstraint } from "./evaluate/convert-to-constraint.js";
 import type { LifecycleRuleConfig } from "./lifecycle-rule.js";
 import type { ProgramRuntime } from "./load/program-files.js";
+import type { StackComponents } from "./stack-components.js";
 import type { VariableConfig } from "./variable.js";
 
 /** The module tree of a configuration: a module and the modules it calls, as written. */
@@ -42,6 +43,8 @@ export interface Module {
   readonly directory: string;
   /** Set if the module has TypeScript. */
   readonly program?: ProgramRuntime;
+  /** Set if this is the root module of a Terraform Stack. */
+  readonly stackComponents?: StackComponents;
   readonly requiredVersions: readonly VersionRequirement[];
   readonly requiredProviders: ReadonlyMap<string, RequiredProvider>;
   readonly backend?: BackendConfig;

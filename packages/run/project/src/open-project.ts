@@ -85,6 +85,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const loadOptions: LoadOptions = {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
+    deploymentBackend: options.deploymentBackend,
     files,
     resolveModule,
     loadProgram,

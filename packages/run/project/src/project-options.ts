@@ -60,6 +60,8 @@ export interface ProjectOptions {
   readonly fileAccess?: FileAccess;
   /** Stores the states instead of the backend that the configuration names. */
   readonly backend?: Backend;
+  /** The type of the backend, if the directory is a Terraform Stack. Without it, a Stack loads but has no state. */
+  readonly deploymentBackend?: string | undefined;
   /** Root variable values for static evaluation, such as of module sources. */
   readonly variables?: readonly VariableOption[];
   /** Called for a required variable without a value that a module source, the backend or the encryption needs. */

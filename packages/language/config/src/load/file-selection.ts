@@ -40,9 +40,16 @@ export function isQueryFile(name: string): boolean {
   return name.endsWith(".tfquery.hcl") || name.endsWith(".tfquery.json");
 }
 
-/** Whether a file belongs to Terraform Stacks, which landform does not run. `.tfstack` is the former `.tfcomponent`. */
+/** Whether a file belongs to Terraform Stacks. `.tfstack` is the former `.tfcomponent`. */
 export function isStacksFile(name: string): boolean {
   return /\.tf(?:component|stack|deploy)\.(?:hcl|json)$/.test(name) && !isIgnored(name);
+}
+
+/** Whether `names` are those of a Terraform Stack. A directory that also has ordinary configuration files is none. */
+export function isStackDirectory(names: readonly string[]): boolean {
+  if (!names.some(isStacksFile)) return false;
+  const { primary, programs } = selectFiles(names, { name: "tofu" });
+  return primary.length + programs.length === 0;
 }
 
 /** The query files among `names`, in name order. */

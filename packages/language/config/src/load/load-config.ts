@@ -43,6 +43,8 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forAnalysis?: boolean;
   /** Read the query files of the root module too, in a dialect that has them. */
   readonly queryFiles?: boolean;
+  /** The type of the backend, if the root module is a Terraform Stack. Its files have no place for one. */
+  readonly deploymentBackend?: string | undefined;
   /** Accept the experimental `state_store` block. */
   readonly stateStores?: boolean;
   /** Called for each called module when it and all below it are loaded, or cannot be. */
