@@ -2,6 +2,7 @@ import { cleanPath } from "@landform/addrs";
 import {
   type ConfigFiles,
   type InstalledModule,
+  isComponentFile,
   isQueryFile,
   type LoadedConfig,
   type LoadProgram,
@@ -64,7 +65,8 @@ export async function analyzeModule(options: AnalysisOptions): Promise<AnalyzedM
   const loading = { ...surroundings, files, resolveModule, loadProgram, forAnalysis: true };
   const { value, diagnostics } = await loadConfig(directory, loading);
   const names = (await files.list(directory)) ?? [];
-  const { primary, overrides, programs } = selectFiles(names, dialect);
+  const { primary: ordinary, overrides, programs } = selectFiles(names, dialect);
+  const primary = value.root.module.stackComponents ? names.filter(isComponentFile).sort() : ordinary;
   const read = (chosen: readonly string[]): Promise<readonly SourceFile[]> =>
     readSourceFiles(
       chosen.map((name) => cleanPath(`${directory}/${name}`)),

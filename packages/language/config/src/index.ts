@@ -30,7 +30,14 @@ export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file
 export { type LifecycleRuleConfig, onlyStatesDuration } from "./lifecycle-rule.js";
 export type { ConfigFiles } from "./load/config-files.js";
 export { directoryFromRoot } from "./load/directory-from-root.js";
-export { isOverrideFile, isQueryFile, isStackDirectory, isStacksFile, selectFiles } from "./load/file-selection.js";
+export {
+  isComponentFile,
+  isOverrideFile,
+  isQueryFile,
+  isStackDirectory,
+  isStacksFile,
+  selectFiles,
+} from "./load/file-selection.js";
 export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
 export {
   decodeLandformFile,

@@ -1,7 +1,7 @@
 import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
-import { isProgramFile } from "@landform/config";
+import { isComponentFile, isProgramFile } from "@landform/config";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { isInnerWorktree, withSlashes } from "@landform/system";
 
@@ -36,7 +36,7 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): FoundM
     const searched = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)];
     for (const { directory } of searched) onDirectory?.(directory);
     const found = searched.filter(({ entries }) =>
-      entries.some((entry) => !entry.isDirectory() && isConfigurationFile(entry.name)),
+      entries.some((entry) => !entry.isDirectory() && (isConfigurationFile(entry.name) || isComponentFile(entry.name))),
     );
     for (const { directory } of found) modules.add(withSlashes(directory));
     const ofTerragrunt = searched.flatMap(({ directory, entries }) =>

@@ -98,7 +98,7 @@ export function decodeQueryFile(body: Body, context: DecodeContext, diags: Diagn
 
 type FileDraft = { readonly [Key in keyof DecodedFile]: DecodedFile[Key][number][] };
 
-function emptyFile(requiredVersions: readonly VersionRequirement[]): FileDraft {
+export function emptyFile(requiredVersions: readonly VersionRequirement[]): FileDraft {
   return {
     requiredVersions: [...requiredVersions],
     terraform: [],

@@ -58,7 +58,9 @@ export function evaluateEarly(
     requiredProviders.set(name, buildRequiredProvider(entry, providerConstants, context, callDiags));
   }
   for (const { name, alias, forEach } of module.draft.providers.values()) {
-    if (forEach !== undefined) evaluator.checkForEach(forEach, `provider.${name}.${alias ?? ""}.for_each`, diags);
+    // The providers of a Stack may repeat over the outputs of a component.
+    if (forEach !== undefined && module.draft.stack === undefined)
+      evaluator.checkForEach(forEach, `provider.${name}.${alias ?? ""}.for_each`, diags);
   }
   if (providerConstants === undefined) evaluator.checkConstants(module.callRange, diags);
   return { value: { calls, requiredProviders, evaluator, callEvaluator }, diagnostics: diags.items };

@@ -45,6 +45,11 @@ export function isStacksFile(name: string): boolean {
   return /\.tf(?:component|stack|deploy)\.(?:hcl|json)$/.test(name) && !isIgnored(name);
 }
 
+/** Whether a file declares the components of a Terraform Stack, and so is part of its root module. */
+export function isComponentFile(name: string): boolean {
+  return /\.tfcomponent\.(?:hcl|json)$/.test(name) && !isIgnored(name);
+}
+
 /** Whether `names` are those of a Terraform Stack. A directory that also has ordinary configuration files is none. */
 export function isStackDirectory(names: readonly string[]): boolean {
   if (!names.some(isStacksFile)) return false;

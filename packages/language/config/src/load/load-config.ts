@@ -242,7 +242,7 @@ class TreeLoader {
       ...(pending.ignoresDeprecations === true && { ignoresDeprecations: true }),
       ...(version !== undefined && { version }),
     };
-    return { node, evaluator };
+    return { node: draft.stack?.connectProviders(node, diags) ?? node, evaluator };
   }
 
   /**
@@ -305,12 +305,14 @@ class TreeLoader {
       diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range, extra });
       return undefined;
     }
-    const inputs = evaluator.inputsFromCall(call.name, call.body);
+    const { stack } = parent.draft;
+    const called = stack?.bindComponent(call, draft) ?? { call, draft };
+    const inputs = evaluator.inputsFromCall(call.name, called.call.body);
     const ignoresDeprecations = parent.ignoresDeprecations === true || call.ignoreNestedDeprecations === true;
     const top = isLocal ? parent.top : resolved.directory;
-    const pending = { path, top, draft, inputs, call, enclosing, earlier, download, ignoresDeprecations, ...resolved };
+    const pending = { path, top, inputs, enclosing, earlier, download, ignoresDeprecations, ...called, ...resolved };
     const { node } = await this.buildNode(pending, () => true, diags);
-    checkChild(node, this.#rootRules, this.context, diags);
+    checkChild(node, this.#rootRules, stack?.context ?? this.context, diags);
     return node;
   }
 
@@ -321,9 +323,17 @@ class TreeLoader {
     role = { isRoot: false, queryFiles: false },
   ): Promise<ModuleDraft | undefined> {
     const known = this.#directories.get(directory);
-    const { files, loadProgram, forAnalysis } = this.#options;
+    const { files, loadProgram, forAnalysis, deploymentBackend } = this.#options;
     const downloadedFiles = download && this.#downloadedFiles;
-    const options = { ...this.context, ...role, loadProgram, download, downloadedFiles, forAnalysis };
+    const options = {
+      ...this.context,
+      ...role,
+      loadProgram,
+      download,
+      downloadedFiles,
+      forAnalysis,
+      deploymentBackend,
+    };
     const loading = known ?? loadModuleFiles(directory, files, options, this.sources);
     this.#directories.set(directory, loading);
     const loaded = await loading;

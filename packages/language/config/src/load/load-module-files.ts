@@ -10,7 +10,7 @@ import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
 import { overrideFile, overrideRequiredProviders } from "../merge/override-file.js";
 import type { ConfigFiles } from "./config-files.js";
 import type { DownloadedFiles } from "./downloaded-files.js";
-import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
+import { isQueryFile, isStackDirectory, selectFiles, selectQueryFiles } from "./file-selection.js";
 import { landformFileName, misnamedLandformFiles } from "./landform-file.js";
 import { loadLifecycleRules } from "./load-lifecycle-rules.js";
 import { onlyTofuFilesWarning } from "./only-tofu-files.js";
@@ -40,6 +40,7 @@ export interface LoadedFiles {
 interface FileOptions extends Pick<DecodeContext, "dialect" | "stateStores"> {
   readonly isRoot: boolean;
   readonly queryFiles?: boolean;
+  readonly deploymentBackend?: string | undefined;
   readonly loadProgram?: LoadProgram | undefined;
   readonly download?: ModuleDownload | undefined;
   readonly downloadedFiles?: DownloadedFiles | undefined;
@@ -54,6 +55,7 @@ export async function loadModuleFiles(
     dialect,
     isRoot,
     queryFiles,
+    deploymentBackend,
     stateStores = false,
     loadProgram = refusePrograms,
     download,
@@ -90,6 +92,10 @@ export async function loadModuleFiles(
   for (const file of all) problems.addAll(file.problems.items);
   const draft = assemble(emptyDraft(deferred), decodedOf(primary), decodedOf(overrides), context, problems);
   draft.program = program?.runtime;
+  if (isRoot && primary.length === 0 && isStackDirectory(names)) {
+    const { loadStack } = await import("../stack/load-stack.js");
+    await loadStack(draft, { directory, names, files, sources, deploymentBackend }, context, problems);
+  }
   // After the override files, which do not apply to query files.
   for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
   checkStoreProvider(draft, problems);
@@ -99,7 +105,7 @@ export async function loadModuleFiles(
   draft.onlyTofuFiles = unread?.detail;
   if (names.includes(landformFileName)) {
     // A directory that has no sources counts as empty, and a called module's file must not stop its caller.
-    const seen = all.length > 0 ? sources : new Map();
+    const seen = all.length > 0 || draft.stack ? sources : new Map();
     const rules = await loadLifecycleRules(directory, files, seen, isRoot ? problems : new DiagnosticList());
     if (rules.length > 0) draft.lifecycleRules = rules;
   }

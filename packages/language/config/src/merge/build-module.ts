@@ -25,6 +25,7 @@ export function buildModule(
   return {
     directory,
     ...(draft.program && { program: draft.program }),
+    ...(draft.stack && { stackComponents: draft.stack.stackComponents }),
     requiredVersions: draft.requiredVersions,
     requiredProviders: draft.requiredProviders,
     ...(backend && { backend }),

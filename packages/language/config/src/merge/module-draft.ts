@@ -1,7 +1,8 @@
 import type { Provider } from "@landform/addrs";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { ActionBlock } from "../action.js";
 import type { CheckBlock } from "../decode/decode-check.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ImportBlock } from "../decode/decode-import.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
 import type { OutputBlock } from "../decode/decode-output.js";
@@ -17,15 +18,19 @@ import type {
   BackendConfig,
   CloudConfig,
   LocalConfig,
+  ModuleCall,
+  ModuleNode,
   MovedConfig,
   RemovedConfig,
   RequiredProvider,
   VersionRequirement,
 } from "../module.js";
+import type { StackComponents } from "../stack-components.js";
 
 /** The blocks of a module while its files are put together; changed in place by `add-file.ts` and `override-file.ts`. */
 export interface ModuleDraft {
   program?: ProgramRuntime | undefined;
+  stack?: StackDraft;
   lifecycleRules?: readonly LifecycleRuleConfig[];
   onlyTofuFiles?: string | undefined;
   /** Problems for when everything could be read. */
@@ -55,6 +60,21 @@ export interface ModuleDraft {
   imports: ImportBlock[];
   /** By address of the instance: the block that imports it. */
   importedInstances: Map<string, ImportBlock>;
+}
+
+/** What loading the rest of a Terraform Stack needs. These are functions, so that only a Stack loads their code. */
+interface StackDraft {
+  readonly stackComponents: StackComponents;
+  /** Its dialect allows what the module of a component may have as a root, such as `import` blocks. */
+  readonly context: DecodeContext;
+  readonly bindComponent: (call: ModuleCall, module: ModuleDraft) => BoundComponent;
+  /** For the tree with all its modules. The root also gets the calls that `bindComponent` has returned. */
+  readonly connectProviders: (root: ModuleNode, diags: DiagnosticSink) => ModuleNode;
+}
+
+export interface BoundComponent {
+  readonly call: ModuleCall;
+  readonly draft: ModuleDraft;
 }
 
 export function emptyDraft(deferred = new DiagnosticList()): ModuleDraft {

@@ -15,7 +15,8 @@ export function checkPassedIn(
     const alias = providers.aliases.get(name);
     const declared = alias ?? providers.localNames.get(name);
     const expected = declared ?? providerOf(passed.inChild.localName, providers, context);
-    if (declared === undefined && !providers.empty.has(name)) {
+    const isComponent = parent.node.module.stackComponents !== undefined;
+    if (declared === undefined && !providers.empty.has(name) && !isComponent) {
       reportUndeclared(name, expected, passed, providers, context, diags);
     }
     // As in the reference tools, a requirement of the caller under the name that the child uses comes first.

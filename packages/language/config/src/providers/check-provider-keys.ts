@@ -10,7 +10,7 @@ import { sameExpression } from "./same-expression.js";
 
 /** OpenTofu: provider configurations with `for_each` are chosen by key, others are not. */
 export function checkProviderKeys(providers: ModuleProviders, context: DecodeContext, diags: DiagnosticSink): void {
-  if (!hasFeature(context.dialect, "providerForEach")) return;
+  if (!hasFeature(context.dialect, "providerForEach") || providers.node.module.stackComponents) return;
   for (const call of providers.node.module.moduleCalls.values()) {
     for (const { inChild, inParent } of call.providers) {
       if (inChild.key !== undefined) {

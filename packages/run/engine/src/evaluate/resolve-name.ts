@@ -186,6 +186,8 @@ function supportedAttributes(root: string, { name }: Dialect): string {
 }
 
 /** Its directory is not the project's in a test run with a `module` block, or with `import -config`. */
+/** Each component of a Terraform Stack is a root to its own code. */
 function rootOf(module: LiveModule): LiveModule {
-  return module.parent === undefined ? module : rootOf(module.parent);
+  const { parent } = module;
+  return parent === undefined || parent.node.module.stackComponents !== undefined ? module : rootOf(parent);
 }

@@ -65,6 +65,8 @@ interface Component {
  * One that has no members is reported and stays, because a list without targets would select everything.
  */
 export function expandComponents(given: Addresses, within: Surroundings, diags: DiagnosticSink): ExpandedAddresses {
+  if (within.config.module.stackComponents !== undefined)
+    return { targets: given.targets.map(asCall), excludes: given.excludes.map(asCall), componentTargets: [] };
   const expand = (texts: readonly string[], extras: typeof formerAddresses): readonly string[] =>
     texts.flatMap((text) => {
       const component = resolveComponent(text, within, diags);
@@ -86,6 +88,7 @@ export function expandReplacements(
   within: Required<Declarations>,
   diags: DiagnosticSink,
 ): readonly string[] {
+  if (within.config.module.stackComponents !== undefined) return texts.map(asCall);
   return texts.flatMap((text) => {
     const component = resolveComponent(text, within, diags);
     if (component === undefined) return text;
@@ -93,6 +96,11 @@ export function expandReplacements(
       .filter((address) => address.resource.mode === "managed" && component.contains(address))
       .map((address) => formatAbsResourceInstance(address));
   });
+}
+
+/** In a Terraform Stack, `component.NAME` is the call `module.NAME`. */
+function asCall(text: string): string {
+  return text.replace(/^component\./, "module.");
 }
 
 /**

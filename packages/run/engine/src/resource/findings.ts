@@ -60,7 +60,8 @@ export type Effect =
   | { readonly kind: "drift"; readonly change: ResourceInstanceChange }
   /** A minimal refresh has planned an object without reading it. */
   | { readonly kind: "unread" }
-  | { readonly kind: "outputChange"; readonly change: OutputChange }
+  /** `isSensitive` is about the new value alone. The change is also sensitive if the old value was. */
+  | { readonly kind: "outputChange"; readonly change: OutputChange; readonly isSensitive: boolean }
   | ({ readonly kind: "object" } & ObjectChange)
   /** An apply has found that an object can stay as it is. `object` is the stored one, with its concealed places. */
   | ({ readonly kind: "unchangedObject" } & ObjectChange)

@@ -47,9 +47,9 @@ export interface OutputOptions {
 export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOptions): Findings {
   const diags = new DiagnosticList();
   const effects: Effect[] = [];
-  const { config } = vertex;
-  if (config.preconditions.length > 0) {
-    const addresses = run.modules.instancesOf(vertex.module).map(({ address }) => addressIn(address, config));
+  const declared = vertex.config;
+  if (declared.preconditions.length > 0) {
+    const addresses = run.modules.instancesOf(vertex.module).map(({ address }) => addressIn(address, declared));
     const configAddress = configAddressOf(vertex);
     effects.push({ kind: "checkable", objects: { objectKind: "output", configAddress, addresses } });
   }
@@ -57,6 +57,7 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     const isRoot = module.parent === undefined;
     if (!preconditionsHold(vertex, module, run, options, effects, diags)) continue;
     const scope = run.scopes.in(module);
+    const config = module.node.module.stackComponents === undefined ? declared : asStackOutput(declared, scope);
     const planned = isRoot ? options.planned?.get(config.name) : undefined;
     // A program's functions are held to their results of the plan, so they have to run again.
     if (planned !== undefined && module.node.module.program?.hasComputations === true)
@@ -73,9 +74,16 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     });
     // Only a module under test has an ephemeral output at the root. Its value must reach neither plan nor state.
     if (!isRoot || config.ephemeral) continue;
-    effects.push({ kind: "outputChange", change: outputChange(config, options.before.get(config.name), value) });
+    const change = outputChange(config, options.before.get(config.name), value);
+    effects.push({ kind: "outputChange", change, isSensitive: config.sensitive });
   }
   return { diagnostics: diags.items, effects };
+}
+
+/** The output of a Terraform Stack is sensitive if its value is. A planned value has lost its marks, so it is evaluated. */
+function asStackOutput(config: OutputConfig, scope: ModuleScope): OutputConfig {
+  const value = evaluateValue(config.expression, scope, new DiagnosticList());
+  return value === undefined || containsMark(value, "sensitive") ? { ...config, sensitive: true } : config;
 }
 
 /** Converted to the output's type. An output that is deprecated itself may pass on deprecated values. */

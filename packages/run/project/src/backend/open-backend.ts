@@ -66,6 +66,7 @@ export async function backendSetup(
   // A `state_store` block that was rejected, because the experiment is off, has not been removed.
   if (project.rootErrors.length > 0 && record && parseStateStoreName(record.type))
     return { value: undefined, diagnostics: project.rootErrors };
+  if (block === undefined && project.root.module.stackComponents !== undefined) return failed(stackWithoutBackend);
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
   const { value: type, diagnostics: unknown } = await findBackendType(block.type, project, block.typeRange);
   if (type === undefined) return { value: undefined, diagnostics: unknown };
@@ -83,6 +84,14 @@ export async function backendSetup(
   if (unchanged && haveSameArguments(unchanged.recorded, given.config, project.dialect)) return found(unchanged);
   return found({ kind: "changed", given, written, record });
 }
+
+/** HashiCorp's service may hold the Stack's state, so an empty local one would create every object again. */
+const stackWithoutBackend: Diagnostic = {
+  severity: "error",
+  summary: "Terraform Stack has no backend",
+  detail:
+    'A Stack runs only as a deployment, once landform.roots.hcl gives it a backend:\n    root "DIRECTORY" {\n      backend = "local"\n    }\nStates are not migrated from HCP Terraform. If this Stack has a backend already, select a deployment with -root.',
+};
 
 function found(value: BackendSetup): WithDiagnostics<BackendSetup> {
   return { value, diagnostics: [] };

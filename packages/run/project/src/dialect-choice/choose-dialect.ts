@@ -1,11 +1,14 @@
 import path from "node:path";
+import { isStackDirectory } from "@landform/config";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import {
+  compareReleases,
   type Dialect,
   dialectNamed,
   dialects,
   type FeatureName,
   isOwnName,
+  newestCompared,
   type Tool,
   withFeatures,
 } from "@landform/dialect";
@@ -21,6 +24,7 @@ import {
   encryptionWithoutPin,
   findPins,
   isInLandformFile,
+  type Pin,
   unknownDialect,
   unusablePin,
 } from "./find-pins.js";
@@ -105,6 +109,7 @@ async function chooseByEvidence(
   const directories = directoriesUpwards(directory, env, repository);
   const linkedTool = link?.dialect.name;
   const { pins, rival, ...problems } = await findPins(directories, linkedTool, memory);
+  if (isStackDirectory(namesIn(path.resolve(directory), memory))) return chooseForStack(pins);
   if (hasErrors(problems.diagnostics)) return { dialect: link?.dialect ?? dialects.tofu, reason: "", ...problems };
   const declaredTool = pins.find(isInLandformFile)?.tool;
   if (link !== undefined && link.command !== linkedTool && declaredTool === undefined) {
@@ -146,6 +151,14 @@ async function chooseByEvidence(
     warning: needsPin ? encryptionWithoutPin(release.dialect) : warning,
     diagnostics: [],
   };
+}
+
+/** Only Terraform has Stacks. A pin counts if it names a release that has them, as their `.terraform-version` does. */
+function chooseForStack(pins: readonly Pin[]): DialectChoice {
+  const pinned = pins.flatMap(({ selection }) => (selection?.kind === "exact" ? selection.release : []));
+  const release = pinned.find(({ name, version }) => name === "terraform" && compareReleases(version, "1.13") >= 0);
+  const dialect = interned({ ...(release ?? newestCompared.terraform), followsSavedPlans: true });
+  return { dialect, reason: "the directory is a Terraform Stack", diagnostics: [] };
 }
 
 const chosen = new Map<string, Dialect>();

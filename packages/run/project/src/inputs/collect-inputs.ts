@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { isAutoVariablesFile, parseVariablesFile, type RawInput } from "@landform/config";
+import { isAutoVariablesFile, isStackDirectory, parseVariablesFile, type RawInput } from "@landform/config";
 import {
   codeOf,
   DiagnosticList,
@@ -57,8 +57,9 @@ async function automaticFiles({ directory, names: listed }: CollectOptions): Pro
   const standard = standardFiles.filter(
     (name) => names.some((each) => each.toLowerCase() === name) && existsSync(path.join(directory, name)),
   );
-  const automatic = names.filter(isAutoVariablesFile).sort();
-  return [...standard, ...automatic].map((name) => path.join(directory, name));
+  const found = [...standard, ...names.filter(isAutoVariablesFile).sort()];
+  // A Terraform Stack has its values in its deployments.
+  return found.length > 0 && isStackDirectory(names) ? [] : found.map((name) => path.join(directory, name));
 }
 
 function addFile(

@@ -46,6 +46,9 @@ const ownUses = memoize((module: AnalyzedModule): ReadonlySet<string> => {
   for (const { providerRef } of [...resources, ...declared.imports, ...declared.actions.values()])
     if (providerRef) used.add(formatLocalProviderConfig(providerRef));
   for (const { inParent } of calls.flatMap(({ providers }) => providers)) used.add(formatLocalProviderConfig(inParent));
+  // In a Terraform Stack, a `removed` block that shares a component's call has providers too.
+  for (const { source } of declared.stackComponents ? module.files : [])
+    for (const [name] of new TextDecoder().decode(source).matchAll(/(?<=\bprovider\.)[\w-]+\.[\w-]+/g)) used.add(name);
   for (const name of module.otherSources.flatMap(mentionsIn)) used.add(name);
   return used;
 });

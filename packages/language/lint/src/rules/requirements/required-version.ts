@@ -10,7 +10,8 @@ export const requiredVersion: Rule = {
   isDefault: true,
   example: `terraform {\n  backend "local" {}\n}\n`,
   *check(module, context) {
-    if (!isComplete(module, context)) return;
+    // A Terraform Stack has no terraform block.
+    if (!isComplete(module, context) || module.root.module.stackComponents) return;
     if (module.files.some(requiresVersion) || isAlwaysAdded(module, context, requiresVersion)) return;
     const blocks = topBlocks(module, "terraform");
     yield {

@@ -10,7 +10,7 @@ export const standardModuleStructure: Rule = {
   example: `variable "name" {\n  type = string\n}\n`,
   *check(module, context) {
     const names = nativeFiles(module).map(({ path }) => stemOf(path));
-    if (!isComplete(module, context) || names.length === 0) return;
+    if (!isComplete(module, context) || names.length === 0 || module.root.module.stackComponents) return;
     const { variables, outputs } = module.root.module;
     const homes = { main: [], variables: [...variables.values()], outputs: [...outputs.values()] };
     for (const [home, blocks] of Object.entries(homes)) {

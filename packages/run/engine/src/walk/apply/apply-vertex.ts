@@ -108,7 +108,7 @@ export function recordApplyEffect(effect: Effect, run: ApplyRun): void {
     }
     case "outputChange": {
       const { name, after, concealed, origins = [] } = effect.change;
-      const sensitive = run.context.config.module.outputs.get(name)?.sensitive === true;
+      const sensitive = effect.isSensitive;
       if (after.kind === "unknown" && run.plan.deferred.length > 0) break;
       if (after.kind === "null") run.working.removeOutput(name);
       else
