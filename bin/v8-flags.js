@@ -1,6 +1,6 @@
 "use strict";
-// V8 is tuned for programs that run for minutes. Most commands end before its optimizing compilers have paid off, so these
-// flags make them start later (docs/contributing/design/packaging.md).
+// V8 is tuned for programs that run for minutes. Most commands end before its last optimizing compiler has paid off, so this
+// makes it start later (docs/contributing/design/packaging.md).
 
 /** The flags were measured on the V8 of Node 26. Another may have other defaults. */
 const isMeasuredV8 = process.versions.v8.startsWith("14.6.");
@@ -10,7 +10,7 @@ const isMeasuredV8 = process.versions.v8.startsWith("14.6.");
  * The flags change while a compiler works on another thread, so none may be one that it reads twice and compares, such as
  * `--max-inlined-bytecode-size`: V8 would abort.
  */
-const flags = { "invocation-count-for-maglev": [400, 2000], "invocation-count-for-turbofan": [16_000, 60_000] };
+const flags = { "invocation-count-for-turbofan": [16_000, 60_000] };
 
 /** The commands that work through a configuration once. Servers and watchers run long enough for V8's defaults. */
 const tunedCommands = new Set([
