@@ -164,7 +164,7 @@ describe("Terraform Stacks", () => {
   };
   it.each(["init", "validate", "plan", "apply", "destroy"])("are refused by %s", async (command) => {
     const result = await directoryWith(stack).run(`landform -chdir=stack ${command}`);
-    expect(result).toEqual(failure("Terraform Stacks are not supported"));
+    expect(result).toEqual(failure("Terraform Stack has no backend"));
   });
 
   it("have no roots, and leave the roots beside them alone", async () => {

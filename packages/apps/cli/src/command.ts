@@ -35,6 +35,7 @@ export interface CommandContext extends ViewContext {
     | "environmentPlaces"
     | "lockDirectory"
     | "instance"
+    | "deployment"
     | "disk"
     | "fileAccess"
     | "onProgramRead"

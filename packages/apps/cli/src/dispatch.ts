@@ -88,7 +88,7 @@ async function runCommand(
   if (refusal !== undefined)
     return (await import("./views/report.js")).reportError(context, refusal.summary, refusal.detail);
   const problem =
-    (await workspaceNameError(name, context)) ?? (all ? undefined : await stacksFolderError(name, context.dialect));
+    (await workspaceNameError(name, context)) ?? (all ? undefined : await stacksFolderError(name, args, context));
   if (problem !== undefined)
     return (await import("./views/report.js")).reportError(context, problem.summary, problem.detail);
   if (evaluatingCommands.has(name) && isLaterThanKnown(context.dialect))

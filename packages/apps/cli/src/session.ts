@@ -68,7 +68,7 @@ export async function readInputs(
   project: Project,
   { options, missing, workspace }: InputOptions,
 ): Promise<ReadInputs | undefined> {
-  const sources = new Map(project.sources);
+  const sources = new Map([...project.sources, ...(project.deployment?.sources ?? [])]);
   const collected = await collectInputs({ directory: project.directory, env: context.env, options, sources });
   const diags = new DiagnosticList();
   const fail = () => void report(context, diags.items, { sources: sourceLookup(sources) });

@@ -1,5 +1,5 @@
 import type { Type, Value } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { TypeDefaults } from "@landform/hcl";
 import type { CheckRule } from "./check-rule.js";
 
@@ -16,6 +16,8 @@ export interface VariableConfig {
   readonly parsing: VariableParsing;
   /** Already of `type`. None: a value must be given. */
   readonly default?: Value;
+  /** Replaces the usual error if a root variable without a default gets no value. */
+  readonly missingError?: Diagnostic;
   readonly description?: string;
   readonly sensitive: boolean;
   readonly ephemeral: boolean;

@@ -1,6 +1,7 @@
 import type { Value } from "@landform/cty";
 import { abridge, type Diagnostic, type SourceRange } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
+import type { Deployment } from "@landform/project";
 
 /** What the `root` blocks of the roots file say about one root. */
 export interface RootSettings {
@@ -46,6 +47,10 @@ export interface RootSettings {
   readonly reads?: readonly string[] | undefined;
   /** Whether a CDK for Terraform app has generated the root. */
   readonly isAppStack?: boolean;
+  /** Set if the environment is a deployment of a Terraform Stack. */
+  readonly deployment?: Deployment;
+  /** Errors of that deployment, which stop only a run that selects it. */
+  readonly problems?: readonly Diagnostic[];
   /** The root's variable files, relative to its directory. */
   readonly variableFiles: readonly string[];
   readonly dependsOn: readonly string[];

@@ -17,6 +17,7 @@ export { selectWorkspace } from "./backend/select-workspace.js";
 export { createServiceFinder } from "./backend/service-finder.js";
 export { operationCanceled, unlessAborted } from "./cancellation.js";
 export { currentWorkspace, isWorkspaceName, readWorkspace } from "./current-workspace.js";
+export type { Deployment } from "./deployment.js";
 export { type ChooseDialectOptions, chooseDialect, type DialectChoice } from "./dialect-choice/choose-dialect.js";
 export { oldestAllowedRelease, releaseMeeting } from "./dialect-choice/constraints.js";
 export { findFeatures } from "./dialect-choice/find-features.js";
@@ -161,6 +162,7 @@ export {
   type RequestOptions,
 } from "./request-options.js";
 export type { AppliedCounts } from "./run/apply-counts.js";
+export { guardAutoApproval } from "./run/guard-auto-approval.js";
 export { guardPendingMoves } from "./run/guard-pending-moves.js";
 export type {
   AppliedRun,

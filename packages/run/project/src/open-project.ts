@@ -30,6 +30,7 @@ import {
 import { functionTable } from "@landform/lang";
 import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import { createServiceFinder } from "./backend/service-finder.js";
+import { withServiceInputsRequired } from "./deployment.js";
 import { hasExperiment } from "./experiments.js";
 import { functionAccess } from "./function-access.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
@@ -55,7 +56,7 @@ export function openProject(options: ProjectOptions): Promise<WithDiagnostics<Pr
 }
 
 async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
-  const { dialect, directory = ".", workspace = "default", log = silentLog } = options;
+  const { dialect, directory = ".", workspace = "default", log = silentLog, deployment } = options;
   // What programs set, such as a region from a .env file, is for this project alone. They set the process's own by themselves.
   const env = options.env === process.env ? options.env : mergeEnvironments(options.env ?? {}, {});
   const onProgramEnvironment = (changes: ProcessEnvironment): void =>
@@ -85,7 +86,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const loadOptions: LoadOptions = {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
-    deploymentBackend: options.deploymentBackend,
+    deploymentBackend: options.deploymentBackend ?? deployment?.backend,
     files,
     resolveModule,
     loadProgram,
@@ -136,6 +137,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   });
   const value: Project = {
     ...loaded.value,
+    ...(deployment && { deployment, root: withServiceInputsRequired(loaded.value.root, deployment) }),
     loadErrors: diagnostics.filter(({ severity }) => severity === "error"),
     dialect,
     directory,
@@ -185,7 +187,9 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     ...(options.otherStates && { otherStates: options.otherStates }),
     ownMarks: {},
     stateReads,
-    lookup: sourceLookup(new Map([...listed.sources, ...loaded.value.sources, ...inputs.sources])),
+    lookup: sourceLookup(
+      new Map([...listed.sources, ...loaded.value.sources, ...inputs.sources, ...(deployment?.sources ?? [])]),
+    ),
   };
   return { value, diagnostics };
 }

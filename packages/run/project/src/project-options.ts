@@ -12,6 +12,7 @@ import type { PluginLog } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import type { ProcessEnvironment } from "@landform/system";
 import type { InlineProgram } from "@landform/typescript-config";
+import type { Deployment } from "./deployment.js";
 import type { OtherStates, StateReads } from "./other-states.js";
 import type { AskVariable, VariableOption } from "./variable-option.js";
 
@@ -28,6 +29,8 @@ export interface ProjectOptions {
   readonly workspace?: string;
   /** The environment's name. Environments of one directory may run at the same time, so it names the files that they must not share. */
   readonly instance?: string | undefined;
+  /** Set if the environment is a deployment of a Terraform Stack. It implies `deploymentBackend`. */
+  readonly deployment?: Deployment | undefined;
   /** Called before each plan, apply and import, which keep a stage off the objects that it has not created. */
   readonly findStage?: FindStage | undefined;
   readonly env?: ProcessEnvironment;

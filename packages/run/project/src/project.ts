@@ -90,6 +90,7 @@ interface ProjectEnvironment {
   readonly workspace: string;
   readonly instance?: ProjectOptions["instance"];
   readonly findStage?: ProjectOptions["findStage"];
+  readonly deployment?: ProjectOptions["deployment"];
   readonly lockDirectory?: ProjectOptions["lockDirectory"];
   readonly formerDirectory?: ProjectOptions["formerDirectory"];
   readonly environmentPlaces?: ProjectOptions["environmentPlaces"];

@@ -92,7 +92,7 @@ export async function inEachRoot(
     const { directory, dialect, workspace, variables } = options;
     const env = { ...(options.env ?? context.env), TF_WORKSPACE: workspace };
     const masking = isReadOnlyMode(env) && optionsMaskingLinkedSecrets([...(unit?.links ?? [])]);
-    const forProjects = { ...context.forProjects, ...masking };
+    const forProjects = { ...context.forProjects, ...masking, deployment: options.deployment };
     process.chdir(directory);
     try {
       return await command(

@@ -52,11 +52,12 @@ export async function runInEnvironment(
         program: context.program,
         launchDirectory: context.originalDirectory,
         project: () => ({ providers: shared.providers ?? [], log: context.log }),
-        mayBeMissing: name === "destroy",
+        mayBeMissing: name === "destroy" || environment.deployment?.destroys === true,
       })
     : {};
   if (report(context, diagnostics)) return 1;
-  const destroys = name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
+  const isEnding = environment.deployment?.destroys === true && /^(?:plan|apply)$/.test(name);
+  const destroys = isEnding || name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
   if (destroys) report({ ...context, printsDocument: true }, await survivingDependentWarnings(environment));
   const { isStage } = environment.root.settings;
   const inner: CommandContext = {
@@ -72,6 +73,7 @@ export async function runInEnvironment(
       ...context.forProjects,
       ...inputs?.project,
       instance: environment.instance,
+      deployment: environment.deployment,
       ...(isStage && readsStoredState.test(name) && { readOnlyBackend: true }),
     },
   };

@@ -5,6 +5,7 @@ import { formatConfig, formatSource, sourceLookup } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
 import { flag, parseFlags, readWithin } from "@landform/system";
 import type { Command, CommandContext } from "../command.js";
+import { isBelowRootsFile } from "../roots-file.js";
 import { report, reportError } from "../views/report.js";
 import { unifiedDiff } from "../views/unified-diff.js";
 import { usageError } from "../views/usage-error.js";
@@ -65,6 +66,7 @@ export const fmt: Command = {
 };
 
 const ownFiles = ["landform.hcl", "landform.roots.hcl"];
+const stackFiles = /\.tf(?:component|deploy)\.hcl$/;
 const extensions = [".tf", ".tfvars", ".tftest.hcl", ".tfmock.hcl"];
 const tofuExtensions = [...extensions, ".tofu", ".tofutest.hcl", ".tofumock.hcl"];
 
@@ -109,7 +111,7 @@ class FormatJob {
       this.#problem(`No file or directory at ${target}`);
     } else if (info.isDirectory()) {
       await this.#formatDirectory(target);
-    } else if (this.#isFormattable(target)) {
+    } else if (this.#isFormattable(target) || stackFiles.test(target)) {
       await this.#formatFile(path.normalize(target));
     } else {
       this.#problem(
@@ -131,13 +133,19 @@ class FormatJob {
       this.#problem(`Cannot read directory ${directory}`);
       return;
     }
+    // Without a backend, a Terraform Stack belongs to HashiCorp's service, and its files to that tool.
+    const isOwnStack =
+      entries.some(({ name }) => stackFiles.test(name)) &&
+      isBelowRootsFile(directory) &&
+      (await import("../groups/all-roots.js")).hasStackBackend(directory);
+    const isFormattable = (name: string): boolean => this.#isFormattable(name) || (isOwnStack && stackFiles.test(name));
     for (const entry of [...entries].sort((a, b) => (a.name < b.name ? -1 : 1))) {
       if (entry.name.startsWith(".") || entry.name.endsWith("~")) continue;
       const file = path.join(directory, entry.name);
       if (entry.isDirectory()) {
         const { recursive, hcl, "exclude-dir": excluded } = this.#flags;
         if ((recursive || hcl) && !excluded.includes(entry.name)) await this.#formatDirectory(file);
-      } else if (this.#isFormattable(entry.name) && this.#isSelected(file)) {
+      } else if (isFormattable(entry.name) && this.#isSelected(file)) {
         await this.#formatFile(file);
       }
     }

@@ -22,6 +22,7 @@ export { takeRootOfOperands } from "../all-roots/root-operands.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
 export { showOverridesOfEnvironment } from "../all-roots/show-overrides.js";
 export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-commands.js";
+export { hasStackBackend, refusalInStack } from "../all-roots/stack-refusals.js";
 export { backendBootstrap, render } from "../all-roots/unit-commands.js";
 export { ciApply, ciDrift, ciPlan, ciReplan } from "../commands/ci.js";
 export { upgrade } from "../commands/upgrade.js";

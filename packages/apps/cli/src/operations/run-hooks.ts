@@ -78,6 +78,7 @@ export function runHooks(
       areFindingsListed = isShown && job.view.format === "summary";
     },
     reviewers: [askUser],
+    isAutoApproved: prompt === undefined,
     allowUnknownCreates: prompt !== undefined,
   };
   return { hooks, flush };

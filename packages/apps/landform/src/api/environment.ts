@@ -37,7 +37,11 @@ export async function inputsOf(call: Call, settings: Settings): Promise<Environm
   const { providers = [] } = project;
   const dialect = typeof options.dialect === "string" ? options.dialect : undefined;
   return call.take(
-    await environmentInputs(environment, { dialect, project: () => ({ providers }), mayBeMissing: false }),
+    await environmentInputs(environment, {
+      dialect,
+      project: () => ({ providers }),
+      mayBeMissing: environment.deployment?.destroys === true,
+    }),
   );
 }
 

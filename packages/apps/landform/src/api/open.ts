@@ -134,7 +134,7 @@ async function resolve(call: Call, options: OpenOptions, ignored: readonly strin
     ...(memory && { files: memory.files, fileAccess: memory.fileAccess }),
     ...(ignored.length > 0 && { disk: diskWithout(directory, ignored) }),
     ...(backend && { backend }),
-    ...(environment && { instance: environment.instance }),
+    ...(environment && { instance: environment.instance, deployment: environment.deployment }),
     ...(!memory && { findStage: stageFinder(environment) }),
     ...(program && { program }),
     ...(log && { log }),

@@ -190,6 +190,7 @@ async function run(
       );
     }),
   };
+  const reviewers = ownReviewers(runner, call, options).map(guard);
   const allHooks: RoundHooks = {
     ...hooks,
     onNextRound: (round) => showLine(call, nextRoundLine(round)),
@@ -197,7 +198,8 @@ async function run(
     onUnsavedState: (stateJson) => call.keepUnsaved(stateJson),
     showTimings: (timings) => call.recordTimings(timings),
     watch: (_, work) => work(progressListener(call, start.project)),
-    reviewers: ownReviewers(runner, call, options).map(guard),
+    reviewers,
+    isAutoApproved: reviewers.length === 0,
     allowUnknownCreates: options.allowUnknownCreates,
   };
   const others = otherWorkspaces.get(options);

@@ -35,6 +35,7 @@ export function withoutRequired(variables: ReadonlyMap<string, VariableConfig>):
 
 /** The error for a required variable of the root module that has no value. */
 export function missingInput(variable: VariableConfig): Diagnostic {
+  if (variable.missingError !== undefined) return variable.missingError;
   return {
     severity: "error",
     summary: "No value for required variable",

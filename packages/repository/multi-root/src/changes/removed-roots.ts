@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { callsFileFunction } from "@landform/analysis";
+import { isStacksFile } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { withTemporaryDirectory } from "@landform/installer";
@@ -13,7 +14,17 @@ import { directoriesWithStacks, type SearchedDirectories, usableDirectories } fr
 import type { GenerateOptions } from "../units/generate-stacks.js";
 import { type GitChanges, gitChanges } from "./git-changes.js";
 
-const definitions = ["*.tf", "*.tofu", "*.tf.json", "*.tofu.json", "*.tf.*ts", "*.hcl", "*.hcl.json"];
+const definitions = [
+  "*.tf",
+  "*.tofu",
+  "*.tf.json",
+  "*.tofu.json",
+  "*.tf.*ts",
+  "*.hcl",
+  "*.hcl.json",
+  "*.tfcomponent.json",
+  "*.tfdeploy.json",
+];
 const localStates = ["terraform.tfstate", "terraform.tfstate.d"];
 const unitFiles = /^[^.].*\.hcl(?:\.json)?$/;
 
@@ -40,6 +51,7 @@ export async function removedRoots(
   const mayHaveRemoved =
     deleted.some((file) => isWithin(file, base) && definesRoot(file)) ||
     files.includes(path.join(base, rootsFileName)) ||
+    files.some((file) => isStacksFile(path.basename(file))) ||
     readsFiles(base) ||
     isStackChanged;
   if (!mayHaveRemoved) return [];
@@ -118,6 +130,7 @@ function listRootsInCopy(
       module.hasTerragruntFile ||
       file.roots !== undefined ||
       labelled.has(name) ||
+      module.isStack ||
       module.hasBackend() ||
       counts(name, () => mayBeSource(name)),
   );

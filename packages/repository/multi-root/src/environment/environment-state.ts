@@ -110,6 +110,7 @@ export function rootOfEnvironment(environment: SelectedEnvironment, shared: Shar
     env,
     workspace,
     instance,
+    deployment: environment.deployment,
     variables,
   };
   return { name, options, modules: [], settings: root.settings, backendConfig };

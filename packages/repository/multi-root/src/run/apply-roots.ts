@@ -1,6 +1,6 @@
 import { invariant } from "@landform/diagnostics";
 import { noProgressErrors } from "@landform/engine";
-import { type Policies, reviewPlan, runRounds, type Verdict } from "@landform/project";
+import { guardAutoApproval, type Policies, reviewPlan, runRounds, type Verdict } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
 import type { RootsRun } from "../root.js";
 import { isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
@@ -97,6 +97,9 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
   await review.onPlan?.(plan);
   if (review.gate) return { ...plan, roots: await review.gate(plan) };
   if (plan.roots.some((root) => stopsRound(root, run)) || run.signal.aborted) return undefined;
+  // Only a new plan can be planned again. A saved one has had its review.
+  const isAutoApproved = review.replan !== undefined && !review.reviewers?.length;
+  if (isAutoApproved && !(await passesApprovalChecks(plan, run))) return undefined;
   const subject = plan.roots.find(({ content }) => content !== undefined)?.content;
   if (subject === undefined) return plan;
   // Adapt the reviewers of the whole round to `reviewPlan`, which validates their verdicts.
@@ -104,6 +107,17 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
   const { value, diagnostics } = await reviewPlan(subject, reviewers);
   run.report(undefined, diagnostics);
   return value && plan;
+}
+
+/** Report the auto-approval checks of Terraform Stacks that the plan fails. */
+async function passesApprovalChecks({ roots }: RootsPlan, run: RootsRun): Promise<boolean> {
+  let passes = true;
+  for (const { name, content } of roots) {
+    const errors = content?.project.deployment ? await guardAutoApproval(content) : [];
+    if (errors.length > 0) run.report(name, errors, content?.project.lookup);
+    passes &&= errors.length === 0;
+  }
+  return passes;
 }
 
 /**

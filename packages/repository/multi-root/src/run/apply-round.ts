@@ -99,9 +99,13 @@ function mustWaitForOthers(root: RootPlan, ended: readonly RootOutcome[], { plan
   const followsFailedApply =
     !isDestroy && ended.some((each) => (hasStopped(each) || each.isIgnored) && acting.has(each.name));
   // An unfinished dependent may still use the objects that this plan destroys.
-  const hasUnfinishedUser =
-    (isDestroy || root.former !== undefined) && ended.some(({ status }) => status === "waiting");
+  const hasUnfinishedUser = (isDestroy || isTakenDown(root)) && ended.some(({ status }) => status === "waiting");
   return followsFailedApply || hasUnfinishedUser || ended.some(({ name }) => postponed.has(name));
+}
+
+/** Whether a root is destroyed although the others may stay: it has been removed, or is an ending deployment. */
+function isTakenDown({ former, content }: RootPlan): boolean {
+  return former !== undefined || (content?.project.deployment !== undefined && content.plan.mode === "destroy");
 }
 
 function recordApply(outcome: RootOutcome, round: Round): void {
@@ -127,7 +131,7 @@ const lostOutputWarning: Diagnostic = {
 
 /** A warning if applying a root's dependencies has made its plan outdated, or else undefined. */
 async function outdatedPlanWarning(root: RootPlan, before: readonly RootOutcome[], { roots }: RootsPlan) {
-  if (root.former) return undefined;
+  if (isTakenDown(root)) return undefined;
   const applied = appliedOutputs(before);
   const planned = (name: string) => outputsOfPlan(roots.find((each) => each.name === name));
   const lostOutput = root.links.some((link) => {

@@ -8,6 +8,7 @@ import { RefusedInputError } from "@landform/system";
 import { graphOf } from "../link/link-roots.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import { isRootLink, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
+import { isEndingPlan } from "./ending-deployments.js";
 import { type OwnPlanFiles, planFileOf, resolveRootName } from "./own-plan-files.js";
 import { withRemovalOrder } from "./removal-order.js";
 import { openSavedRoot, type SavedRoot } from "./saved-roots-plan.js";
@@ -50,7 +51,7 @@ export async function openPerRootPlanFiles(
   const plans = opened.filter((plan) => plan !== undefined);
   if (plans.length < opened.length) return undefined;
   const byMode = Map.groupBy(
-    plans.filter(({ former }) => former === undefined),
+    plans.filter((plan) => plan.former === undefined && !isEndingPlan(plan, set.roots.get(plan.name))),
     ({ shown }) => shown?.plan.mode ?? "normal",
   );
   if (byMode.size > 1) return fail([mixedModesError(byMode)]);

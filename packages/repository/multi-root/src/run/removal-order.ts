@@ -2,18 +2,22 @@ import { topologicalOrder } from "@landform/dag";
 import { graphOf } from "../link/link-roots.js";
 import type { Root } from "../root.js";
 import type { RootPlan } from "../roots-plan.js";
+import { isEndingPlan } from "./ending-deployments.js";
 
 /**
  * Reorder the plans so that a removed root is destroyed after its former dependents, and before its former dependencies
- * unless that would make a cycle.
+ * unless that would make a cycle. An ending deployment is destroyed before its dependencies too.
  */
 export function withRemovalOrder(plans: readonly RootPlan[], roots: ReadonlyMap<string, Root>): readonly RootPlan[] {
-  const removed = plans.flatMap(({ name }) => {
-    const former = roots.get(name)?.former;
-    return former ? { name, ...former } : [];
+  const removed = plans.flatMap((plan) => {
+    const { name, dependsOn } = plan;
+    const root = roots.get(name);
+    if (root?.former) return { name, ...root.former, isReversed: false };
+    return isEndingPlan(plan, root) ? { name, users: [], uses: dependsOn, isReversed: true } : [];
   });
   if (removed.length === 0) return plans;
   const edges = new Map(plans.map(({ name, dependsOn }) => [name, new Set(dependsOn)]));
+  for (const { name, isReversed } of removed) if (isReversed) edges.get(name)?.clear();
   const connect = (later: string, earlier: string): void => {
     const above = new Set([earlier]);
     for (const each of above) for (const next of edges.get(each) ?? []) above.add(next);

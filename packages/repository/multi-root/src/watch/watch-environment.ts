@@ -116,7 +116,7 @@ function rootOf(
     diags.add(
       rootError("Root not found", `${rootsFileName} no longer has a root "${name}". Choose another environment.`),
     );
-  return { root: root && withInferred(root), base, sources: () => sourceLookup(roots.file.sources) };
+  return { root: root && withInferred(root), base, sources: () => sourceLookup(roots.sources) };
 }
 
 async function chooseDialectAndCliConfig(

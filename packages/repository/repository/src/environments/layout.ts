@@ -109,6 +109,12 @@ export class Layout {
     return modules.filter((each) => this.#hasOwnRuns(each)).flatMap((root) => this.runsOfRootModule(root));
   }
 
+  /** The deployments of Terraform Stacks. `allRuns` lacks them, because only `-all` and `-root` can run one. */
+  runsOfStacks(): readonly Run[] {
+    const stacks = [...this.#listed.keys()].filter((module) => this.#scanner.scan(module).isStack);
+    return stacks.flatMap((module) => this.runsOfRootModule(module));
+  }
+
   /** The roots that belong together with a directory: those of the nearest roots file, or else all that have none. */
   scopeOf(directory: string): RootsScope {
     return ancestorsOf(directory).flatMap((each) => this.#scopes.get(each) ?? [])[0] ?? this.#topScope();
@@ -137,7 +143,8 @@ export class Layout {
       const isSource =
         units.length > 0 && !labelled.has(pathOf(root)) && !scanned.hasPrograms && !scanned.hasOwnState();
       const isPlain = this.#modules.has(module) && !this.#units.has(module) && !isSource && isInScope(module);
-      return isPlain ? createRunForRoot({ ...root, origin: "default", module }) : [];
+      const isDeployment = root.settings.deployment !== undefined && isInScope(module);
+      return isPlain || isDeployment ? createRunForRoot({ ...root, origin: "default", module }) : [];
     });
     return [...plain, ...units];
   }

@@ -4,6 +4,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@
 import { sourceLookup } from "@landform/hcl";
 import { isWithin } from "@landform/system";
 import type { DeclaredRoot } from "../find/expand-roots.js";
+import { mayBeRoot } from "../find/find-roots.js";
 import { isAtOrBelow, matchesPattern, pathOf } from "../find/path-patterns.js";
 import { RootsDirectory } from "../find/roots-directory.js";
 import { environmentsNamedBy, mixedPatternError, reachOfPattern, stageAdvice } from "../find/stages.js";
@@ -53,7 +54,7 @@ export function findEnvironment(
   const stages = isDirectory ? [] : environmentsNamedBy([name]);
   const candidates = directoriesMeantByPath(isDirectory ? name : typedPath, directory).flatMap((each) => {
     const found = environmentsIn(each, diags, directory, stages);
-    for (const [file, text] of found.roots.file.sources) sources.set(file, text);
+    for (const [file, text] of found.roots.sources) sources.set(file, text);
     return found.environments.map((root) => ({ roots: found.roots, root }));
   });
   const finish = (value: NamedEnvironment | undefined): EnvironmentSearch => ({
@@ -77,7 +78,8 @@ export function findEnvironment(
   const [first] = fitting;
   if (first !== undefined && fitting.length === 1) {
     // The search has ignored mistakes, such as a stage without a state of its own.
-    if (isSearch && first.root.settings.stages) first.roots.expand([pathOf(first.root)], diags, stages);
+    const { stages: patterns, deployment } = first.root.settings;
+    if (isSearch && (patterns ?? deployment)) first.roots.expand([pathOf(first.root)], diags, stages);
     return finish(first);
   }
   const namesOf = (list: readonly NamedEnvironment[]): readonly string[] =>
@@ -139,7 +141,7 @@ function directoriesMeantByPath(typed: string, directory: string): readonly stri
 /** Whether a directory is a root. All directories are searched only if it has no backend, and so could be a module. */
 function isRoot(roots: RootsDirectory, name: string): boolean {
   const module = roots.scanner.scan(path.join(roots.path, name));
-  if (!module.hasConfiguration && !module.hasTerragruntFile) return false;
+  if (!mayBeRoot(name, module, roots.file)) return false;
   if (roots.file.roots?.some((pattern) => matchesPattern(name, pattern))) return true;
   const isEvident = module.hasTerragruntFile || module.hasOwnState() || roots.labelled([name]).has(name);
   if (isEvident && roots.file.roots === undefined) return true;
@@ -160,6 +162,7 @@ function environmentsNameableFrom(directory: string, stages: readonly string[] =
     !hasUnits ||
     scan(name).hasTerragruntFile ||
     scan(name).hasPrograms ||
+    scan(name).isStack ||
     scan(name).hasOwnState() ||
     labelled.has(name);
   const byFile = new Map([[outer.path, outer]]);

@@ -113,7 +113,7 @@ export class Repository {
    */
   picture(): Promise<Picture> {
     this.#picture ??= this.#currentLayout().then((layout) =>
-      this.#createPicture(layout, layout.allRuns(), { nameOf: ({ name }) => name }),
+      this.#createPicture(layout, [...layout.allRuns(), ...layout.runsOfStacks()], { nameOf: ({ name }) => name }),
     );
     return this.#picture;
   }

@@ -29,7 +29,8 @@ export function createRunForRoot({ name, origin, module, settings, listed }: Pla
     filesRead: [...named, ...(settings.filesRead ?? []), ...(listed ? [listed.file] : [])],
     origin: { kind: "root", settings },
     describe({ files, env }) {
-      const automatic = autoLoadedVariableFiles(namesIn(module, files)).map((each) => path.join(module, each));
+      const names = settings.deployment ? [] : namesIn(module, files);
+      const automatic = autoLoadedVariableFiles(names).map((each) => path.join(module, each));
       const read = [...automatic, ...named].map((file) => {
         const content = undefinedOnError(() => files.read(file));
         return content && variableFile(file, content, files);

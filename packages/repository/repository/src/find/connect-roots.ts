@@ -60,7 +60,7 @@ export class RootConnections {
   readonly #terramate: ReturnType<typeof terramateOrder>;
 
   constructor(directory: RootsDirectory, found: SearchResult, naming: RootNaming) {
-    this.sources = new Map(directory.file.sources);
+    this.sources = new Map(directory.sources);
     this.#directory = directory;
     this.#found = found;
     this.#naming = naming;
@@ -76,6 +76,7 @@ export class RootConnections {
     let settings = this.#names.resolve(root, inApp?.dependencies ?? stack?.after ?? [], diags);
     const problems = [
       doubts.get(pathOf(root)) ?? [],
+      root.settings.problems ?? [],
       removedRootExistsErrors(root.name, this.#directory.file.removals),
     ].flat();
     if (inApp !== undefined) {

@@ -4,6 +4,14 @@ import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange 
 import { type Attribute, formatValue, isValidIdentifier, type Scope } from "@landform/hcl";
 import { isWorkspaceName } from "@landform/project";
 import { type RootSettings, rootError, type WiredInput } from "../root.js";
+import {
+  decodeBackendType,
+  reportBackendOfPlainRoot,
+  reportNoDeployments,
+  reportRepeatedStack,
+  settingsOfDeployment,
+} from "./deployments/deployment-roots.js";
+import type { StackDeployments } from "./deployments/read-deployments.js";
 import { isMapOrObject, isTrue, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
 import { isAtOrBelow, matchesPattern, matchesRoot } from "./path-patterns.js";
 import { createScopeFactory, type RootBlock, type RootsFile, rootName, rootsFileName } from "./roots-file.js";
@@ -20,7 +28,7 @@ export const noSettings: RootSettings = { variableFiles: [], dependsOn: [], inpu
 
 /**
  * The roots in these directories: one for each environment, and for each of `stages` that `on_demand` allows. Their settings
- * still name other roots by paths and patterns.
+ * still name other roots by paths and patterns. `stackAt` gives the deployments of a directory that is a Terraform Stack.
  */
 export function expandRoots(
   base: string,
@@ -28,10 +36,12 @@ export function expandRoots(
   file: RootsFile,
   diags: DiagnosticSink,
   stages: readonly string[] = [],
+  stackAt: Expansion["stackAt"] = () => undefined,
 ): readonly DeclaredRoot[] {
   const directories = new Set(paths);
   const blocksOf = indexBlocks(file.blocks, directories);
-  const all = paths.flatMap((directory) => rootsIn(directory, blocksOf(directory), { base, file, stages }, diags));
+  const expansion = { base, file, stages, stackAt };
+  const all = paths.flatMap((directory) => rootsIn(directory, blocksOf(directory), expansion, diags));
   const roots = all.filter((root) => !file.exclude.some((pattern) => matchesRoot(root, pattern, isAtOrBelow)));
   for (const pattern of file.exclude.filter((each) => each.includes("@"))) checkLetterCase(pattern, all, diags);
   for (const { name, settings } of roots.filter((root) => root.settings.instance && directories.has(root.name)))
@@ -89,12 +99,13 @@ interface Expansion {
   readonly base: string;
   readonly file: RootsFile;
   readonly stages: readonly string[];
+  readonly stackAt: (directory: string) => StackDeployments | undefined;
 }
 
 function rootsIn(
   directory: string,
   blocks: readonly PlacedBlock[],
-  { base, file, stages }: Expansion,
+  { base, file, stages, stackAt }: Expansion,
   diags: DiagnosticSink,
 ): readonly DeclaredRoot[] {
   if (blocks.length === 0) return [{ name: directory, settings: noSettings }];
@@ -103,8 +114,9 @@ function rootsIn(
     local: objectValue(file.locals),
     root: objectValueOf({ path: stringValue(directory), name: stringValue(path.basename(own)) }),
   };
-  const common = new Set(file.filesRead);
-  const environments = environmentsOf(directory, blocks, createScopeFactory(own, common)(variables), diags);
+  const stack = stackAt(directory);
+  const common = new Set([...file.filesRead, ...(stack?.filesRead ?? [])]);
+  const scope = createScopeFactory(own, common)(variables);
   const settingsFor = (
     environment: string | undefined,
     value: Value | undefined,
@@ -112,21 +124,54 @@ function rootsIn(
   ): RootSettings => {
     const more = environment !== undefined &&
       value && { each: objectValueOf({ key: stringValue(environment), value }) };
-    const matching = blocks.filter(
-      (block) =>
-        block.environment === undefined ||
-        (environment !== undefined && matchesPattern(environment, block.environment)),
-    );
+    const matching = blocksFor(environment, blocks);
     const read = new Set(common);
     const settings = decodeSettings(matching, createScopeFactory(own, read)({ ...variables, ...more }), sink);
     const filesRead = [...read, ...(settings.backendFiles ?? []).map((each) => path.resolve(own, each))];
     return { ...settings, filesRead, ...(environment !== undefined && { instance: environment }) };
   };
+  if (stack !== undefined) return rootsOfStack(directory, stack, { blocks, scope, settingsFor }, diags);
+  const backend = lastArgument("backend", blocks);
+  if (backend !== undefined) reportBackendOfPlainRoot(directory, backend, diags);
+  const environments = environmentsOf(directory, blocks, scope, diags);
   if (environments === undefined) return [{ name: directory, settings: settingsFor(undefined, undefined, diags) }];
   return settingsOfEnvironments(directory, environments, stages, settingsFor, diags).map((settings) => ({
     name: `${directory}@${settings.instance}`,
     settings,
   }));
+}
+
+function blocksFor(environment: string | undefined, blocks: readonly PlacedBlock[]): readonly PlacedBlock[] {
+  return blocks.filter(
+    (block) =>
+      block.environment === undefined || (environment !== undefined && matchesPattern(environment, block.environment)),
+  );
+}
+
+function lastArgument(name: string, blocks: readonly RootBlock[]): Attribute | undefined {
+  return blocks.findLast(({ attributes }) => attributes.has(name))?.attributes.get(name);
+}
+
+type SettingsFor = (name: string, value: Value | undefined, sink: DiagnosticSink) => RootSettings;
+
+/** The deployments that have a backend. Unlike elsewhere, a label adds no environment: it may have outlived its deployment. */
+function rootsOfStack(
+  directory: string,
+  { deployments }: StackDeployments,
+  { blocks, scope, settingsFor }: { blocks: readonly PlacedBlock[]; scope: Scope; settingsFor: SettingsFor },
+  diags: DiagnosticSink,
+): readonly DeclaredRoot[] {
+  const own = blocks.filter(({ label }) => !label.includes("*"));
+  for (const argument of ["for_each", "on_demand"].flatMap((name) => lastArgument(name, own) ?? []))
+    reportRepeatedStack(directory, argument, diags);
+  if (deployments.length === 0) reportNoDeployments(directory, diags);
+  return deployments.flatMap((deployment) => {
+    const { name, range } = deployment;
+    const backend = decodeBackendType(lastArgument("backend", blocksFor(name, blocks)), scope, diags);
+    if (backend === undefined || !isEnvironmentName(name, range, diags)) return [];
+    const settings = settingsOfDeployment(settingsFor(name, stringValue(name), diags), backend, deployment);
+    return { name: `${directory}@${name}`, settings };
+  });
 }
 
 interface Environments {
@@ -140,7 +185,7 @@ function settingsOfEnvironments(
   directory: string,
   { declared, patterns }: Environments,
   requested: readonly string[],
-  settingsFor: (name: string, value: Value | undefined, sink: DiagnosticSink) => RootSettings,
+  settingsFor: SettingsFor,
   diags: DiagnosticSink,
 ): readonly RootSettings[] {
   const all = [...declared].map(([name, value]) => settingsFor(name, value, diags));
@@ -190,9 +235,8 @@ function environmentsOf(
   scope: Scope,
   diags: DiagnosticSink,
 ): Environments | undefined {
-  const last = (name: string) => blocks.findLast(({ attributes }) => attributes.has(name))?.attributes.get(name);
-  const forEach = last("for_each");
-  const onDemand = last("on_demand");
+  const forEach = lastArgument("for_each", blocks);
+  const onDemand = lastArgument("on_demand", blocks);
   const repeated = forEach && elementsOf(forEach, scope, diags);
   const environments = new Map(repeated);
   const patterns = onDemand ? decodeStagePatterns(onDemand, [...environments.keys()], scope, diags) : [];

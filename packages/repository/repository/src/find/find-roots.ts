@@ -36,7 +36,7 @@ export function findRoots(
       const directory = path.join(base, name);
       return { name, entries, links, directory, scanned: scanner.scan(directory, entries) };
     })
-    .filter(({ scanned }) => scanned.hasConfiguration || scanned.hasTerragruntFile);
+    .filter(({ name, scanned }) => mayBeRoot(name, scanned, file));
   const names = modules.map(({ name }) => name);
   if (file.roots !== undefined) return { paths: rootsMatchingPatterns(file.roots, names, diags), doubts: new Map() };
   const real = modules.filter(({ name }) => !inSample.test(name));
@@ -52,20 +52,31 @@ export function findRoots(
   const labelled = pathsNamedByRootBlocks(file, names);
   const doubts = new Map(
     real
-      .filter(({ name, scanned }) => !labelled.has(name) && !scanned.hasTerragruntFile)
+      .filter(({ name, scanned }) => !labelled.has(name) && !scanned.hasTerragruntFile && !scanned.isStack)
       .filter(({ directory, scanned }) => isCalled(directory) && scanned.hasOwnState())
       .map(({ name }) => [name, rootOrModuleError(name)]),
   );
   const hasTestEnvironment = hasTopLevelTestEnvironment(modules);
   const isRoot = (module: FoundModule): boolean => {
     const { name, directory, scanned } = module;
-    if (labelled.has(name) || scanned.hasTerragruntFile || doubts.has(name)) return true;
+    if (labelled.has(name) || scanned.hasTerragruntFile || scanned.isStack || doubts.has(name)) return true;
     if (isCalled(directory) || onlySharesFiles(module)) return false;
     if (!inSample.test(name) && !inLibrary.test(name)) return true;
     return !isSampleDespiteBackend(name, hasTestEnvironment) && scanned.hasBackend();
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
   return { paths: paths.sort(compareStrings), doubts };
+}
+
+/**
+ * Whether a directory has something to run. A Terraform Stack counts only once the roots file gives it a backend, because
+ * HashiCorp's service may have its state.
+ */
+export function mayBeRoot(name: string, scanned: ScannedModule, { blocks }: RootsFile): boolean {
+  if (!scanned.isStack) return scanned.hasConfiguration || scanned.hasTerragruntFile;
+  return blocks.some(
+    ({ label, attributes }) => attributes.has("backend") && matchesPattern(name, splitLabel(label, new Set([name]))[0]),
+  );
 }
 
 /** Whether the directory `name` is an example or a fixture. Like all of `names`, it has a backend. */

@@ -1,3 +1,5 @@
+import path from "node:path";
+import { isStacksFile } from "@landform/config";
 import {
   asBool,
   asList,
@@ -85,6 +87,7 @@ function evaluateAsType(
 }
 
 function reportInvalid({ name, expression }: Attribute, wanted: string, diags: DiagnosticSink): undefined {
-  diags.add(rootError("Invalid value in the roots file", `"${name}" must be ${wanted}.`, expression.range));
+  const file = isStacksFile(path.basename(expression.range.filename)) ? "a deployment file" : "the roots file";
+  diags.add(rootError(`Invalid value in ${file}`, `"${name}" must be ${wanted}.`, expression.range));
   return undefined;
 }

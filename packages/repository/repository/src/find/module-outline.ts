@@ -71,6 +71,15 @@ function parseOutline(bytes: Uint8Array, filename: string): ModuleOutline {
   };
 }
 
+/** The outline of a file of a Terraform Stack. Its backend is in the roots file, so only loading it shows its state. */
+export function outlineOfStackFile(bytes: Uint8Array, filename: string): ModuleOutline {
+  const { value: file } = parseFile(bytes, filename);
+  return {
+    ...unknownOutline,
+    calls: [...blocksOf(file, "component", 1), ...blocksOf(file, "removed")].map(outlineOfCall),
+  };
+}
+
 export function mergeOutlines(outlines: readonly ModuleOutline[]): ModuleOutline {
   const [only] = outlines;
   if (only !== undefined && outlines.length === 1) return only;

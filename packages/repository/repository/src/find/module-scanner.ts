@@ -1,10 +1,17 @@
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { declaredVariables } from "@landform/analysis";
-import { parseFile, selectFiles } from "@landform/config";
+import { isStacksFile, parseFile, selectFiles } from "@landform/config";
 import { dialects } from "@landform/dialect";
 import { disk, type FileReader, namesIn, undefinedOnError } from "../file-reader.js";
-import { isLocalSource, type ModuleOutline, mergeOutlines, outlineOfFile, unknownOutline } from "./module-outline.js";
+import {
+  isLocalSource,
+  type ModuleOutline,
+  mergeOutlines,
+  outlineOfFile,
+  outlineOfStackFile,
+  unknownOutline,
+} from "./module-outline.js";
 
 const terragruntFiles = /^(?:terragrunt\.(?:hcl|hcl\.json)|\.terragrunt-(?:excludes|filters))$/;
 
@@ -53,6 +60,8 @@ export class ScannedModule {
   /** Whether the module has TypeScript files, whose blocks the scan cannot see. */
   readonly hasPrograms: boolean;
   readonly hasTerragruntFile: boolean;
+  /** Whether the directory is a Terraform Stack. It then has no configuration in the usual sense. */
+  readonly isStack: boolean;
   readonly #directory: string;
   readonly #files: FileReader;
   readonly #blockOutlines: Map<string, ModuleOutline>;
@@ -73,10 +82,11 @@ export class ScannedModule {
     this.hasConfiguration = primary.length + programs.length > 0;
     this.hasPrograms = programs.length > 0;
     this.hasTerragruntFile = names.some((name) => terragruntFiles.test(name));
+    this.isStack = !this.hasConfiguration && !this.hasTerragruntFile && names.some(isStacksFile);
     this.#directory = directory;
     this.#files = files;
     this.#blockOutlines = blockOutlines;
-    this.#hclFiles = [...primary, ...overrides];
+    this.#hclFiles = this.isStack ? names.filter(isStacksFile) : [...primary, ...overrides];
     this.#hasOverrides = overrides.length > 0;
   }
 
@@ -134,7 +144,8 @@ export class ScannedModule {
     const outline = mergeOutlines(
       this.#hclFiles.map((name) => {
         const bytes = this.#read(name);
-        return bytes === undefined ? unknownOutline : outlineOfFile(bytes, name, this.#blockOutlines);
+        if (bytes === undefined) return unknownOutline;
+        return this.isStack ? outlineOfStackFile(bytes, name) : outlineOfFile(bytes, name, this.#blockOutlines);
       }),
     );
     const isPlain = this.hasConfiguration && !this.hasPrograms && !this.#hasOverrides && !hasShadowedFile(this.names);

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { formatValue } from "@landform/hcl";
 import { dataDirectoryName } from "@landform/installer";
-import { currentWorkspace, type VariableOption } from "@landform/project";
+import { currentWorkspace, type Deployment, type VariableOption } from "@landform/project";
 import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import type { DeclaredRoot } from "./expand-roots.js";
 import { pathOf } from "./path-patterns.js";
@@ -22,11 +22,13 @@ export interface RootPlace extends Required<SharedOptions> {
   readonly directory: string;
   readonly instance: string | undefined;
   readonly workspace: string;
+  readonly deployment?: Deployment;
 }
 
 /** Where a root runs, and with which variables and backend arguments. */
 export async function runSettingsOfRoot(root: DeclaredRoot, options: SharedOptions): Promise<RootPlace> {
   const { instance, workspace, variableFiles, variables, backendFiles = [], backendArguments = [] } = root.settings;
+  const { deployment } = root.settings;
   const directory = path.join(options.directory, pathOf(root));
   const env = instance === undefined && workspace === undefined ? options.env : environmentOf(root, options.env);
   const own = variableFiles.map(
@@ -34,11 +36,13 @@ export async function runSettingsOfRoot(root: DeclaredRoot, options: SharedOptio
   );
   if (variables?.size) {
     const lines = [...variables].map(([name, value]) => `${name} = ${formatValue(value)}\n`);
-    own.push({ kind: "file", path: `<variables in ${rootsFileName}>`, content: Buffer.from(lines.join("")) });
+    const origin = deployment ? `inputs of deployment.${deployment.name}` : `variables in ${rootsFileName}`;
+    own.push({ kind: "file", path: `<${origin}>`, content: Buffer.from(lines.join("")) });
   }
   return {
     directory,
     instance,
+    ...(deployment && { deployment }),
     env,
     workspace: workspace ?? (await selectedWorkspace(env, directory)),
     variables: [...own, ...options.variables],

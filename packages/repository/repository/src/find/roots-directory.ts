@@ -3,6 +3,7 @@ import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { withSlashes } from "@landform/system";
 import { disk, type FileReader } from "../file-reader.js";
 import { type RootSettings, rootError } from "../root.js";
+import { readDeployments } from "./deployments/read-deployments.js";
 import { type DeclaredRoot, expandRoots } from "./expand-roots.js";
 import { type FoundRoots, findRoots, pathsNamedByRootBlocks } from "./find-roots.js";
 import { type Directory, listDirectories } from "./list-directories.js";
@@ -18,6 +19,8 @@ export class RootsDirectory {
   readonly spelled: string;
   readonly file: RootsFile;
   readonly scanner: ModuleScanner;
+  /** The texts of the roots file, and of the deployment files that `expand` has read. */
+  readonly sources: Map<string, Uint8Array>;
 
   /** `directory` may be relative, and is used as given in diagnostics. */
   constructor(directory: string, diags: DiagnosticSink, reader: FileReader | ModuleScanner = disk) {
@@ -25,6 +28,7 @@ export class RootsDirectory {
     this.spelled = directory;
     this.scanner = reader instanceof ModuleScanner ? reader : new ModuleScanner(reader);
     this.file = readRootsFile(directory, diags, this.scanner.files);
+    this.sources = new Map(this.file.sources);
   }
 
   /** The directories that are not excluded. With `start`, only those at or below it, which are then named from there. */
@@ -55,7 +59,13 @@ export class RootsDirectory {
 
   /** One root for each environment of these directories, and for each of `stages` that they allow. See `expandRoots`. */
   expand(paths: readonly string[], diags: DiagnosticSink, stages?: readonly string[]): readonly DeclaredRoot[] {
-    return expandRoots(this.path, paths, this.file, diags, stages);
+    return expandRoots(this.path, paths, this.file, diags, stages, (name) => {
+      const directory = path.join(this.path, name);
+      if (!this.scanner.scan(directory).isStack) return undefined;
+      const stack = readDeployments(name, directory, this.scanner, diags);
+      for (const [file, text] of stack.sources) this.sources.set(file, text);
+      return stack;
+    });
   }
 
   /** The `reads` of the blocks that match a Terragrunt unit. A unit takes no other setting from the roots file. */

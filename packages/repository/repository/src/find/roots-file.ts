@@ -59,6 +59,7 @@ const rootSchema = {
     "on_demand",
     "compare_stages_with",
     "workspace",
+    "backend",
     "backend_config",
     "backend_files",
     "variables",
@@ -164,11 +165,12 @@ function decodeBlock(label: string, { body, headerRange }: Block, diags: Diagnos
   return { label, attributes, inputs: new Map(inputs), range: headerRange };
 }
 
-/** Evaluate the roots file's locals, which may refer to each other in any order. */
-function evaluateLocals(
+/** Evaluate `locals` blocks, whose values may refer to each other in any order. By default each must be known. */
+export function evaluateLocals(
   blocks: readonly Block[],
   scopeWith: ScopeWith,
   diags: DiagnosticSink,
+  evaluateOne = (attribute: Attribute, scope: Scope): Value | undefined => knownValue(attribute, scope, diags),
 ): ReadonlyMap<string, Value> {
   const declared = new Map<string, Attribute>();
   for (const [name, attribute] of blocks.flatMap(({ body }) => [...justAttributes(body, diags)])) {
@@ -193,10 +195,7 @@ function evaluateLocals(
     } of traversalsIn(attribute.expression))
       if (root === "local" && step?.kind === "attribute") visit(step.name);
     if (values.has(name)) return;
-    values.set(
-      name,
-      knownValue(attribute, scopeWith({ local: objectValue(new Map(values)) }), diags) ?? dynamicUnknown,
-    );
+    values.set(name, evaluateOne(attribute, scopeWith({ local: objectValue(new Map(values)) })) ?? dynamicUnknown);
   };
   for (const name of declared.keys()) visit(name);
   return values;

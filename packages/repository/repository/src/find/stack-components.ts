@@ -1,14 +1,13 @@
 import path from "node:path";
-import { argumentOf, blocksOf, constantText } from "@landform/analysis";
-import { isStacksFile, parseFile } from "@landform/config";
+import { isStacksFile } from "@landform/config";
 import { undefinedOnError } from "../file-reader.js";
 import type { Directory } from "./list-directories.js";
-import { isLocalSource } from "./module-outline.js";
+import { isLocalSource, outlineOfStackFile } from "./module-outline.js";
 import type { ModuleScanner } from "./module-scanner.js";
 
 /**
- * The absolute paths of the local modules that the Terraform Stacks files in `directories` use, directly or not. HCP
- * Terraform has their states, so applying one as a root would create its objects a second time.
+ * The absolute paths of the local modules that the Terraform Stacks files in `directories` use, directly or not. Their
+ * objects are in the Stack's states, so applying one as a root would create its objects a second time.
  */
 export function stackComponents(
   base: string,
@@ -24,9 +23,8 @@ export function stackComponents(
 function componentsIn(file: string, { files }: ModuleScanner): readonly string[] {
   const bytes = undefinedOnError(() => files.read(file));
   if (bytes === undefined) return [];
-  const body = parseFile(bytes, file).value;
-  return [...blocksOf(body, "component", 1), ...blocksOf(body, "removed")]
-    .map((block) => constantText(argumentOf(block.body, "source")) ?? "")
+  return outlineOfStackFile(bytes, file)
+    .calls.map(({ source = "" }) => source)
     .filter(isLocalSource)
     .map((source) => path.resolve(path.dirname(file), source));
 }

@@ -56,9 +56,9 @@ export async function searchRoots(
     return searchRoots({ ...request, base: path.join(request.directory, nested) }, evaluator, { diags, sources });
 
   diags.addAll(own.items);
-  for (const [name, text] of directory.file.sources) sources.set(name, text);
   const search = { request, directory, naming: new RootNaming(directory.path, request.directory), diags, sources };
   const listed = found && (await listRoots(found, evaluator, search));
+  for (const [name, text] of directory.sources) sources.set(name, text);
   return listed && connectRoots(listed, search);
 }
 
@@ -154,6 +154,6 @@ function reportNoRoots(naming: RootNaming, directories: ListedRoots["directories
       ? `No directory here or below is a root module. Change to the directory above your roots, or list them in ${rootsFileName}.`
       : `None of the roots of ${file} is here or below. Change to a directory with roots. If this one is a root, give it a root block in that file, and check that it is not excluded.`;
   const hasStacks = directories.some(({ entries }) => entries.some(isStacksFile));
-  const note = hasStacks ? " landform does not run Terraform Stacks, and their components are no roots." : "";
+  const note = hasStacks ? ` Terraform Stacks are roots only once ${rootsFileName} gives them a backend.` : "";
   diags.add({ ...rootError("No root modules found", detail + note), extra: { kind: "noRoots" } });
 }

@@ -72,6 +72,8 @@ export interface RunHooks {
   ) => Promise<T>;
   /** Asked in order before an apply, and only if the policies have passed. Without any, the plan is approved. */
   readonly reviewers: readonly PlanReviewer[];
+  /** Nobody looks at a new plan before its apply, so the auto-approval checks of a Stack's deployment must pass. */
+  readonly isAutoApproved?: boolean | undefined;
   /** The approval is that of a person who is told what an interrupted run may have created. Otherwise such a create is refused. */
   readonly allowUnknownCreates?: boolean | undefined;
   /** Called with the locked state. `false` ends the run as declined, before anything is planned. */

@@ -24,8 +24,10 @@ async function createPlan(request: PlanRequest, hooks: RunHooks, session: StateS
   const { project, earlierPlan, options, variables, signal, originalDirectory, generateConfigPath, foreseeRead } =
     request;
   if (earlierPlan !== undefined) return { value: earlierPlan, diagnostics: [] };
+  const isEnding = project.deployment?.destroys && request.goal !== "refresh" && options.mode !== "refresh-only";
   const settings = {
     ...options,
+    ...(isEnding && { mode: "destroy" as const }),
     variables,
     signal,
     originalDirectory,

@@ -8,6 +8,7 @@ import { incompleteProgramErrors } from "../programs/incomplete-programs.js";
 import { refreshDropped } from "../state/keep-before-refresh.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyStep, refreshStep, saveMarks, withResolvedVariables } from "./apply-step.js";
+import { guardAutoApproval } from "./guard-auto-approval.js";
 import { guardRecoveryTaints } from "./guard-recovery-taints.js";
 import { guardUnknownCreates } from "./guard-unknown-creates.js";
 import { withLockedState } from "./lock-step.js";
@@ -98,6 +99,9 @@ async function reviewAndApply(
       ? []
       : [
           ...guardRecoveryTaints(plan, session.manager, project.dialect),
+          ...(hooks.isAutoApproved && request.earlierPlan === undefined
+            ? await guardAutoApproval({ project, plan })
+            : []),
           ...(hooks.allowUnknownCreates === true ? [] : await guardUnknownCreates(plan, session, project)),
         ];
   if (signal.aborted || refusals.length > 0) {

@@ -1,0 +1,150 @@
+import path from "node:path";
+import { isStacksFile } from "@landform/config";
+import { asMap, isWhollyKnown, objectValue, type Value, withoutMarksDeep } from "@landform/cty";
+import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { type Attribute, type Block, contentOf, evaluate, type Scope, staticList, traversalOf } from "@landform/hcl";
+import type { Deployment } from "@landform/project";
+import { rootError } from "../../root.js";
+import { isMapOrObject, isTrue } from "../literal-values.js";
+import type { ModuleScanner } from "../module-scanner.js";
+import { createScopeFactory, evaluateLocals } from "../roots-file.js";
+import { type DeploymentFiles, readDeploymentFiles } from "./deployment-files.js";
+import { isServiceAddress, missingServiceInput, serviceValues } from "./service-inputs.js";
+
+/** A `deployment` block, which becomes an environment once the roots file gives it a backend. */
+export interface DeclaredDeployment extends Omit<Deployment, "backend"> {
+  /** The inputs that need nothing from the service. */
+  readonly inputs: ReadonlyMap<string, Value>;
+  readonly inputsArgument: Attribute | undefined;
+  /** Errors that stop only a run of this deployment. */
+  readonly problems: readonly Diagnostic[];
+  readonly range: SourceRange;
+}
+
+export interface StackDeployments {
+  readonly deployments: readonly DeclaredDeployment[];
+  /** The absolute paths of the Stack's own files, and of those that its deployment files read. */
+  readonly filesRead: readonly string[];
+  readonly sources: ReadonlyMap<string, Uint8Array>;
+}
+
+const optional = (...names: readonly string[]) => ({ attributes: names.map((name) => ({ name })), blocks: [] });
+const deploymentSchema = optional("inputs", "destroy", "deployment_group", "import");
+const groupSchema = optional("auto_approve_checks", "eager_plan", "failure_tolerance");
+const ruleSchema = { attributes: [], blocks: [{ type: "check", labels: [] }] };
+const checkSchema = { attributes: [{ name: "condition", required: true }, { name: "reason" }], blocks: [] };
+
+/** Read the deployments of the Terraform Stack that is called `name`, in the absolute path `directory`. */
+export function readDeployments(
+  name: string,
+  directory: string,
+  scanner: ModuleScanner,
+  diags: DiagnosticSink,
+): StackDeployments {
+  const { names } = scanner.scan(directory);
+  const files = readDeploymentFiles(directory, names, scanner.files, diags);
+  const filesRead = new Set(names.filter(isStacksFile).map((each) => path.join(directory, each)));
+  const createScope = createScopeFactory(directory, filesRead);
+  const ofService = serviceValues(files.blocks);
+  const scopeWith = (more: Readonly<Record<string, Value>>): Scope => createScope({ ...ofService, ...more });
+  const locals = evaluateLocals(files.locals, scopeWith, diags, ({ expression }, own) =>
+    evaluate(expression, own, diags),
+  );
+  const stack = { ...files, name, scope: scopeWith({ local: objectValue(locals) }) };
+  const deployments = [...files.blocks.values()]
+    .filter(({ type }) => type === "deployment")
+    .map((block) => decodeDeployment(block, stack, diags));
+  return { deployments, filesRead: [...filesRead], sources: files.sources };
+}
+
+interface Stack extends DeploymentFiles {
+  readonly name: string;
+  readonly scope: Scope;
+}
+
+function decodeDeployment(block: Block, stack: Stack, diags: DiagnosticSink): DeclaredDeployment {
+  const [name = ""] = block.labels;
+  const { attributes } = contentOf(block.body, deploymentSchema, diags);
+  const inputsArgument = attributes.get("inputs");
+  const imports = attributes.get("import");
+  const importAdvice =
+    "import = true takes over a state that was uploaded to HashiCorp's service. Remove it, and bring the objects in with import blocks in the components.";
+  return {
+    name,
+    ...decodeInputs(inputsArgument, `${stack.name}@${name}`, stack, diags),
+    inputsArgument,
+    destroys: isTrue(attributes.get("destroy"), stack.scope, diags),
+    checks: checksOfGroup(attributes.get("deployment_group"), stack, diags),
+    problems: isTrue(imports, stack.scope, diags)
+      ? [rootError("Unsupported import of a deployment", importAdvice, imports?.range)]
+      : [],
+    sources: stack.sources,
+    range: block.headerRange,
+  };
+}
+
+function decodeInputs(
+  argument: Attribute | undefined,
+  root: string,
+  { scope, blocks }: Stack,
+  diags: DiagnosticSink,
+): Pick<DeclaredDeployment, "inputs" | "serviceInputs"> {
+  const inputs = new Map<string, Value>();
+  const serviceInputs = new Map<string, Diagnostic>();
+  if (argument === undefined) return { inputs, serviceInputs };
+  const { range } = argument.expression;
+  const given = evaluate(argument.expression, scope, diags);
+  if (!isMapOrObject(given)) {
+    const detail = '"inputs" must be an object, such as { name = value }, whose names do not come from the service.';
+    diags.add(rootError("Invalid inputs of a deployment", detail, range));
+    return { inputs, serviceInputs };
+  }
+  const ofWhole = withoutMarksDeep(given).marks;
+  for (const [variable, marked] of asMap({ ...given, marks: new Set() })) {
+    const { value, marks } = withoutMarksDeep(marked);
+    if (isWhollyKnown(value)) {
+      inputs.set(variable, value);
+      continue;
+    }
+    // Some functions move the marks of their arguments to the whole result.
+    const addresses = [...(marks.size > 0 ? marks : ofWhole)].filter((mark) => blocks.has(mark));
+    const named = addresses.length > 0 ? addresses : [...blocks.keys()].filter(isServiceAddress);
+    if (named.length > 0) serviceInputs.set(variable, missingServiceInput(root, variable, named, range));
+    else diags.add(rootError("Invalid inputs of a deployment", `"${variable}" must be the same in every run.`, range));
+  }
+  return { inputs, serviceInputs };
+}
+
+function checksOfGroup(reference: Attribute | undefined, stack: Stack, diags: DiagnosticSink): Deployment["checks"] {
+  const rules = blocksNamedBy(reference, "deployment_group", stack, diags).flatMap(({ body }) => {
+    const listed = contentOf(body, groupSchema, diags).attributes.get("auto_approve_checks");
+    return blocksNamedBy(listed, "deployment_auto_approve", stack, diags);
+  });
+  return rules.flatMap(({ type, labels: [label], body }) =>
+    contentOf(body, ruleSchema, diags).blocks.flatMap((check) => {
+      const { attributes } = contentOf(check.body, checkSchema, diags);
+      const condition = attributes.get("condition")?.expression;
+      const reason = attributes.get("reason")?.expression;
+      return condition ? { rule: `${type}.${label}`, condition, reason, scope: stack.scope } : [];
+    }),
+  );
+}
+
+/** The blocks that an argument names, with one reference or a list of them. Anything else is an error, so no check is lost. */
+function blocksNamedBy(
+  argument: Attribute | undefined,
+  type: string,
+  { blocks }: Stack,
+  diags: DiagnosticSink,
+): readonly Block[] {
+  if (argument === undefined) return [];
+  const { expression } = argument;
+  return (staticList(expression) ?? [expression]).flatMap((item) => {
+    const { root, steps: [step, ...others] = [] } = traversalOf(item) ?? {};
+    const isReference = root === type && step?.kind === "attribute" && others.length === 0;
+    const block = isReference ? blocks.get(`${type}.${step.name}`) : undefined;
+    const detail = `"${argument.name}" must refer to a declared block directly, as in ${type}.NAME.`;
+    if (block === undefined) diags.add(rootError(`Invalid reference to a ${type}`, detail, item.range));
+    return block ?? [];
+  });
+}

@@ -1,0 +1,38 @@
+import type { ModuleNode } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Expression, Scope } from "@landform/hcl";
+
+/** One deployment of a Terraform Stack, as its `*.tfdeploy.hcl` files and the roots file describe it. */
+export interface Deployment {
+  readonly name: string;
+  /** The type of the backend. Its arguments are given like `-backend-config`. */
+  readonly backend: string;
+  /** `destroy = true`: each normal plan is a destroy plan. */
+  readonly destroys: boolean;
+  /** The variables whose values only HashiCorp's service has, each with the error for a run that does not get one. */
+  readonly serviceInputs: ReadonlyMap<string, Diagnostic>;
+  /** The checks of the deployment's group. */
+  readonly checks: readonly ApprovalCheck[];
+  /** The texts of the deployment files. */
+  readonly sources: ReadonlyMap<string, Uint8Array>;
+}
+
+/** A `check` of a `deployment_auto_approve` block. */
+export interface ApprovalCheck {
+  /** The address of that block. */
+  readonly rule: string;
+  readonly condition: Expression;
+  readonly reason: Expression | undefined;
+  /** The local values and functions of the deployment files. */
+  readonly scope: Scope;
+}
+
+/** Make the service's inputs required. A default would silently take the place of the value that the service gave. */
+export function withServiceInputsRequired(root: ModuleNode, { serviceInputs }: Deployment): ModuleNode {
+  const variables = new Map(root.module.variables);
+  for (const [name, { default: _, ...variable }] of root.module.variables) {
+    const missingError = serviceInputs.get(name);
+    if (missingError !== undefined) variables.set(name, { ...variable, missingError });
+  }
+  return { ...root, module: { ...root.module, variables } };
+}
