@@ -49,7 +49,7 @@ async function timeTimeline() {
     console.log(`${roots} roots: ${figures}, ratio ${(timeline / list).toFixed(2)}`);
     if (timeline > list * mostTimesListing) process.exitCode = 1;
   } finally {
-    await server.close();
+    server.close();
   }
 }
 
