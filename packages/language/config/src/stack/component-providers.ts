@@ -2,6 +2,7 @@ import { formatLocalProviderConfig, formatProvider, impliedProvider, type LocalP
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { allResources } from "../all-resources.js";
 import type { DecodeContext } from "../decode/decode-context.js";
+import type { ModuleDraft } from "../merge/module-draft.js";
 import type { ModuleCall, ModuleNode } from "../module.js";
 
 /**
@@ -19,6 +20,18 @@ export function connectProviders(root: ModuleNode, context: DecodeContext, diags
     moduleCalls.set(name, call);
   }
   return { ...root, children, module: { ...root.module, moduleCalls } };
+}
+
+/** A module need not list a provider that only its own calls use. The name then means what it means in the Stack. */
+export function withStackSources(module: ModuleDraft, call: ModuleCall, stack: ModuleDraft): ModuleDraft {
+  const requiredProviders = new Map(module.requiredProviders);
+  for (const { inChild, inParent } of call.providers) {
+    const { localName } = inChild;
+    const entry = stack.requiredProviders.get(inParent.localName);
+    if (entry?.source.type === localName && !requiredProviders.has(localName))
+      requiredProviders.set(localName, { ...entry, localName, versionConstraints: [], configurationAliases: [] });
+  }
+  return { ...module, requiredProviders };
 }
 
 function refuseProviderBlocks({ path, module, children }: ModuleNode, diags: DiagnosticSink): void {

@@ -100,18 +100,16 @@ ${component("a")}${component("b", rest)}${component("c")}`);
     expect(module.backend?.type).toBe("gcs");
   });
 
-  it("passes on the providers that a component uses, also in its own calls", async () => {
-    const text = `
-required_providers {
-  other = { source = "acme/other" }
-}
-provider "random" "main" {}
-provider "other" "main" {}
-${component("a", "providers = { random = provider.random.main, other = provider.other.main }")}`;
-    const { module } = await rootOf(text, { "m/main.tf": 'module "pet" { source = "../pet" }' });
-    expect(module.moduleCalls.get("a")?.providers.map(({ inParent }) => formatLocalProviderConfig(inParent))).toEqual([
-      "random.main",
-    ]);
+  it("passes on the providers that only the calls of a component use", async () => {
+    const required = 'required_providers {\n  other = { source = "acme/other" }\n}\n';
+    const providers = ["random", "other", "time"].map((name) => `provider "${name}" "main" {}\n`).join("");
+    const passed = "random = provider.random.main, other = provider.other.main, unused = provider.time.main";
+    const { module } = await rootOf(required + providers + component("a", `providers = { ${passed} }`), {
+      "m/main.tf": 'module "pet" { source = "../pet" }',
+      "pet/other.tf": `terraform {\n${required}}\nresource "other_thing" "it" {}`,
+    });
+    const kept = module.moduleCalls.get("a")?.providers.map(({ inParent }) => formatLocalProviderConfig(inParent));
+    expect(kept).toEqual(["random.main", "other.main"]);
   });
 
   it("is an ordinary module beside .tf files", async () => {

@@ -11,7 +11,7 @@ import type { ModuleDraft } from "../merge/module-draft.js";
 import type { BackendConfig } from "../module.js";
 import { addComponents } from "./add-components.js";
 import { bindComponent } from "./bind-component.js";
-import { connectProviders } from "./component-providers.js";
+import { connectProviders, withStackSources } from "./component-providers.js";
 import { decodeStackFile, type StackFile } from "./decode-stack-file.js";
 import { checkReferences, renameReferences } from "./stack-references.js";
 
@@ -49,7 +49,7 @@ export async function loadStack(
   draft.stack = {
     stackComponents,
     context,
-    bindComponent: (call, module) => bindComponent(call, module, inputs),
+    bindComponent: (call, module) => bindComponent(call, withStackSources(module, call, draft), inputs),
     connectProviders: (root, sink) => connectProviders(root, context, sink),
   };
   problems.addTo(diags);
