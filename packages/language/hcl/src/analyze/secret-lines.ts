@@ -12,7 +12,7 @@ export interface Declaration {
 }
 
 export function isConfigFile(filename: string): boolean {
-  return /\.(?:tf|tofu)(?:\.json)?$/.test(filename);
+  return /\.(?:(?:tf|tofu)(?:\.json)?|tfcomponent\.(?:hcl|json))$/.test(filename);
 }
 
 /** The variables that a configuration file declares. */
@@ -49,7 +49,7 @@ export function assignedSecretLines(text: string, isSecret: ReadonlyMap<string, 
 }
 
 const blockStart =
-  /^\s*(?:variable\s+"?([^\s"{]+)"?\s*\{|(?:output|resource|data|module|provider|ephemeral)\s+"|locals\s*\{)/;
+  /^\s*(?:variable\s+"?([^\s"{]+)"?\s*\{|(?:output|resource|data|module|provider|ephemeral|component)\s+"|locals\s*\{)/;
 const argumentStart =
   /^(\s*)(default|type|description|sensitive|ephemeral|nullable|deprecated|const|validation)\s*[={]/;
 
