@@ -72,6 +72,7 @@ export function parseFilters(context: CommandContext, texts: readonly string[]):
 
 /** What the address, pattern or component `text` selects in one root. */
 export function filterIn({ project, state }: FoundState, text: string, diags: DiagnosticList): Filter | undefined {
+  if (project.root.module.stackComponents) return parseFilter(text.replace(/^component\./, "module."), diags);
   const component = resolveComponent(text, { config: project.root, state }, diags);
   return component === undefined ? parseFilter(text, diags) : { text, kind: "component", matches: component.contains };
 }

@@ -16,6 +16,8 @@ it.each([
   { file: "s3.tfbackend", text: 'bucket = "b"\nsecret_key = "x', want: [2] },
   { file: "a.tf", text: 'variable "a" {\n  default = [\n"x\\q"]\n  sensitive = true\n}', want: [2, 3] },
   { file: "a.tf", text: 'variable "a" {\n  default = "x\\q"\n}', want: [] },
+  { file: "a.tfcomponent.hcl", text: 'variable "a" {\n  default = "x"\n  ephemeral = true\n}', want: [2] },
+  { file: "a.tfcomponent.hcl", text: 'component "a" {\n  inputs = { token = var.pw }\n}', want: [] },
   { file: "a.tf.json", text: '{"variable": {"a": {\n"default": "x",\n"sensitive": true}}}', want: [2] },
 ])("finds the secret lines of $file: $text", ({ file, text, want }) => {
   const lookup = sourceLookup(new Map(Object.entries({ ...declarations, [file]: text })));

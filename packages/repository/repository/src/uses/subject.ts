@@ -29,7 +29,7 @@ export function findSubjects(
   root: LinkedRoot,
   node = root.loaded?.project.root,
 ): readonly Subject[] | Diagnostic {
-  const steps = stepsOf(address);
+  const steps = stepsOf(node?.module.stackComponents ? address.replace(/^component\./, "module.") : address);
   if (steps === undefined) {
     const detail = `${quoted(address)} is no address. Name a resource, module.NAME, var.NAME, local.NAME or output.NAME, with attributes or literal keys after it. For a provider or a module, give its source, such as hashicorp/aws.`;
     return { severity: "error", summary: "Invalid address", detail };
