@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
 
@@ -6,7 +7,7 @@ required_providers {
   random = { source = "hashicorp/random", version = "~> 3.6" }
 }
 provider "random" "regional" {
-  for_each = var.regions
+  for_each = component.keys.regions
 }
 variable "regions" {
   type    = set(string)
@@ -27,7 +28,7 @@ variable "password" {
   default   = "Pass-9310"
 }
 locals {
-  common = { token = var.token, password = var.password, undeclared = true }
+  common = { token = var.token, password = var.password, regions = var.regions, undeclared = true }
 }
 component "keys" {
   source = "./keys"
@@ -57,11 +58,16 @@ const files = {
   "shop/keys/main.tf": `
 variable "token" { ephemeral = true }
 variable "password" {}
+variable "regions" {}
+output "regions" { value = var.regions }
 variable "label" { default = "key" }
 resource "terraform_data" "key" { input = var.label }
 output "id" { value = terraform_data.key.id }
 output "password" { value = var.password }`,
   "shop/store/main.tf": `
+terraform {
+  backend "s3" {}
+}
 variable "key" {}
 variable "tier" { default = "standard" }
 resource "random_pet" "it" { keepers = { key = var.key, tier = var.tier } }
@@ -102,8 +108,8 @@ describe("the component files of a Terraform Stack", () => {
   });
 
   it("take component.NAME as a target", async () => {
-    const { succeed } = stack();
-    await succeed("init");
+    const { box, succeed } = stack();
+    expect(await box.run(["init", "-all"])).toMatchObject({ code: 0 });
     await succeed("apply", "-auto-approve", '-target=component.store["eu"]');
     expect(await succeed("state", "list")).toBe('module.keys.terraform_data.key\nmodule.store["eu"].random_pet.it\n');
     expect(await succeed("state", "list", "component.keys")).toBe("module.keys.terraform_data.key\n");

@@ -50,10 +50,17 @@ export function findRoots(
   ]);
   const onlySharesFiles = sharedFilesDirectoryTest(base, real, scanner);
   const labelled = pathsNamedByRootBlocks(file, names);
+  // A component's backend block is ignored, so it says nothing of one that is inside its Stack's directory.
+  const ownComponents = new Set(
+    real
+      .filter(({ scanned }) => scanned.isStack)
+      .flatMap(({ directory }) => scanner.modulesOf(directory).filter((each) => each.startsWith(directory + path.sep))),
+  );
   const doubts = new Map(
     real
       .filter(({ name, scanned }) => !labelled.has(name) && !scanned.hasTerragruntFile && !scanned.isStack)
       .filter(({ directory, scanned }) => isCalled(directory) && scanned.hasOwnState())
+      .filter(({ directory, scanned }) => !(ownComponents.has(directory) && scanned.hasBackend()))
       .map(({ name }) => [name, rootOrModuleError(name)]),
   );
   const hasTestEnvironment = hasTopLevelTestEnvironment(modules);
