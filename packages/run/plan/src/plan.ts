@@ -26,6 +26,8 @@ export interface Plan {
   readonly variableSources?: ReadonlyMap<string, VariableSource>;
   /** Absent if the configuration has none, and in plans of other tools. */
   readonly components?: Components;
+  /** The component instances that the `removed` blocks of a Terraform Stack name, by `formatModuleInstance`. */
+  readonly removedInstances?: readonly string[];
   readonly changes: readonly ResourceInstanceChange[];
   /** Left to a later plan. */
   readonly deferred: readonly DeferredChange[];

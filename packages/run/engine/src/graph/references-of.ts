@@ -58,9 +58,9 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
     case "moduleCall": {
       const { count, forEach, enabled, dependsOn, providers } = vertex.call;
       const providerKeys = providers.map(({ inParent }) => inParent.key);
-      return [
-        { module, references: [...inExpressions([count, forEach, enabled, ...providerKeys], input), ...dependsOn] },
-      ];
+      const removed = module.module.stackComponents?.removed.filter(({ name }) => name === vertex.call.name) ?? [];
+      const keys = [...providerKeys, ...removed.flatMap((block) => [block.forEach, block.key])];
+      return [{ module, references: [...inExpressions([count, forEach, enabled, ...keys], input), ...dependsOn] }];
     }
     case "provider": {
       const schema = input.schemas.get(vertex.address.provider)?.provider.block;

@@ -4,6 +4,7 @@ import { compareStrings } from "@landform/cty";
 import { type Graph, reachable, topologicalOrder } from "@landform/dag";
 import type { LifecycleRule } from "@landform/plan";
 import { declaredBlocks } from "../declared-blocks.js";
+import { isStack, withinStackComponent } from "../stack-components.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { ownReferenceKeys } from "./own-references.js";
 import { readDependencies } from "./read-dependencies.js";
@@ -50,16 +51,18 @@ export function resourceFacts(
     vertex.kind === "resource" &&
     (vertex.config.lifecycle.createBeforeDestroy === true ||
       (ruled.size > 0 && ruled.has(formatConfigResource(vertex.address))));
-  const createFirst = reachable(graph, graph.vertices.filter(setsCreateFirst), "dependencies");
+  const spreading = isStack(input.config) ? withoutStackEdges(graph) : graph;
+  const createFirst = reachable(spreading, graph.vertices.filter(setsCreateFirst), "dependencies");
   let index: VertexIndex | undefined;
   const dependenciesOf = (vertex: ConfigVertex) => dependencies.get(vertex) ?? noDependencies;
   const dataSources = dataSourcesIn(graph);
   const readsAfter = (vertex: ExpansionVertex) => {
     const { resource } = vertex;
     index ??= new VertexIndex(graph.vertices, input.config);
-    const all = hasConditions(resource)
+    const upstream = hasConditions(resource)
       ? dependenciesOf(resource)
       : readDependencies(vertex, input, index, dependenciesOf);
+    const all = withinStackComponent(input.config, resource.address.module[0], upstream);
     // A read changes nothing, so it never puts off another.
     return resource.config.mode === "data" ? all.filter((address) => !dataSources.has(address)) : all;
   };
@@ -75,6 +78,15 @@ export function resourceFacts(
     });
   }
   return facts;
+}
+
+/** Without the edges that leave a component of a Stack. The result only serves to follow dependencies. */
+function withoutStackEdges(graph: Graph<ConfigVertex>): Graph<ConfigVertex> {
+  const componentAt = (index: number) => graph.vertices[index]?.module.path[0];
+  const dependencies = graph.dependencies.map((others, index) =>
+    others.filter((other) => componentAt(other) === componentAt(index)),
+  );
+  return { ...graph, dependencies };
 }
 
 function dataSourcesIn({ vertices }: Graph<ConfigVertex>): ReadonlySet<string> {

@@ -57,6 +57,8 @@ export type Effect =
   | { readonly kind: "providerConfigured"; readonly provider: ConfiguredProvider }
   | { readonly kind: "change"; readonly change: ResourceInstanceChange }
   | { readonly kind: "deferred"; readonly deferred: DeferredChange }
+  /** A `removed` block of a Stack names this instance of a component, by `formatModuleInstance`. */
+  | { readonly kind: "instanceRemoved"; readonly instance: string; readonly destroy: boolean }
   | { readonly kind: "drift"; readonly change: ResourceInstanceChange }
   /** A minimal refresh has planned an object without reading it. */
   | { readonly kind: "unread" }

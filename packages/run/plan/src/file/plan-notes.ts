@@ -14,6 +14,7 @@ export type PlanNotes = Pick<
   | "confirmedChecks"
   | "providerPlaces"
   | "components"
+  | "removedInstances"
 >;
 
 const name = "landform.json";
@@ -30,6 +31,7 @@ export function notesEntries({
   confirmedChecks,
   providerPlaces,
   components,
+  removedInstances,
 }: PlanNotes): readonly ArchiveEntry[] {
   const notes = {
     exact,
@@ -43,6 +45,7 @@ export function notesEntries({
       providerPlaces &&
       Object.fromEntries(Array.from(providerPlaces, ([provider, place]) => [provider, Object.fromEntries(place)])),
     components: components && Object.fromEntries(components),
+    removed_instances: removedInstances,
   };
   if (Object.values(notes).every((note) => note === undefined)) return [];
   return [{ name, content: Buffer.from(JSON.stringify({ version, ...notes })) }];
@@ -69,6 +72,8 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
       Array.isArray(notes.confirmed_checks) && { confirmedChecks: notes.confirmed_checks.map(String) }),
     ...("provider_places" in notes && { providerPlaces: readPlaces(notes.provider_places) }),
     ...("components" in notes && { components: readComponents(notes.components) }),
+    ...("removed_instances" in notes &&
+      Array.isArray(notes.removed_instances) && { removedInstances: notes.removed_instances.map(String) }),
   };
 }
 

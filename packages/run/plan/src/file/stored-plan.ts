@@ -30,6 +30,7 @@ export interface StoredPlan {
   readonly ephemeralVariables: readonly string[];
   readonly variableSources?: ReadonlyMap<string, VariableSource>;
   readonly components?: Components;
+  readonly removedInstances?: readonly string[];
   readonly changes: readonly StoredResourceChange[];
   readonly deferred: readonly StoredDeferredChange[];
   readonly drift: readonly StoredResourceChange[];

@@ -3,6 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { warningAt } from "../../diagnostics.js";
 import { isDestroyedLate, objectBefore } from "../../graph/ordering/object-before.js";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../../graph/vertex.js";
+import { withinStackComponent } from "../../stack-components.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { provisioningBeforeDestroying } from "../../walk/apply/provisioning-before-destroying.js";
 import { blockNameOf } from "../common/changed-blocks.js";
@@ -38,8 +39,9 @@ export function isPlainDeletion(vertex: Vertex, run: ApplyRun): vertex is Destro
 const isUpdate = (vertex: Vertex): vertex is ApplyVertex =>
   vertex.kind === "apply" && vertex.change.change.action === "update";
 
-function formerDependencies({ change }: ApplyVertex, { plan }: ApplyRun): readonly string[] {
-  return objectBefore(plan.priorState, change)?.dependencies ?? [];
+function formerDependencies({ change }: ApplyVertex, { plan, context }: ApplyRun): readonly string[] {
+  const stored = objectBefore(plan.priorState, change)?.dependencies ?? [];
+  return withinStackComponent(context.config, change.address.module[0]?.name, stored);
 }
 
 /** Advice for failed deletions whose updates could not go first. */

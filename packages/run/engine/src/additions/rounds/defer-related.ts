@@ -5,6 +5,8 @@ import type { DeferredChange, ResourceInstanceChange } from "@landform/plan";
 import { instanceKeys } from "../../evaluate/repetition.js";
 import { isEphemeral } from "../../graph/vertex.js";
 import { canTrigger } from "../../resource/replace-triggers.js";
+import { withinStackComponent } from "../../stack-components.js";
+import { deferStackComponents } from "../../walk/plan/defer-stack-components.js";
 import { deferUnverifiable } from "../../walk/plan/defer-unverifiable.js";
 import { typeOf } from "../common/changed-blocks.js";
 import { EphemeralUsers } from "./ephemeral-users.js";
@@ -35,6 +37,7 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
     seen = results.deferred.length;
     results.deferChanges((change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round));
     deferUnverifiable(round.graph, round.run);
+    deferStackComponents(round.run, { isNeeded: (change) => needed.has(blockOf(change)) });
   }
   deferEphemerals(round, needed);
   return waiting.usedBlocks;
@@ -43,8 +46,9 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
 function addWaiting(waiting: Waiting, deferred: readonly DeferredChange[], round: Round): void {
   for (const object of waitingObjects(deferred, round)) {
     waiting.types.add(typeOf(object));
-    for (const name of object.stored.dependencies) waiting.usedBlocks.add(name);
-    for (const name of dependenciesOf(blockOf(object), round)) waiting.usedBlocks.add(name);
+    const used = [...object.stored.dependencies, ...dependenciesOf(blockOf(object), round)];
+    for (const name of withinStackComponent(round.run.context.config, object.address.module[0]?.name, used))
+      waiting.usedBlocks.add(name);
   }
   for (const { change, address } of deferred) waiting.ephemerals.add(ephemeralsSentBy(change, round), address);
 }

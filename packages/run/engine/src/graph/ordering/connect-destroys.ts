@@ -2,8 +2,9 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
 import { hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
+import { byStackInstance } from "../../stack-components.js";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
-import type { ApplyVertex, DestroyVertex, Vertex } from "../vertex.js";
+import type { ApplyVertex, DestroyVertex, ForgetVertex, Vertex } from "../vertex.js";
 import { ChangeGroups } from "./change-groups.js";
 import { GroupEdges } from "./group-edges.js";
 import { isDestroyedLate, objectBefore } from "./object-before.js";
@@ -17,14 +18,23 @@ import { isDestroyedLate, objectBefore } from "./object-before.js";
  * - but what is destroyed late (because its successor is made first) waits until what is around it has been changed;
  * - in Terraform, B is destroyed before A is forgotten, so A stays in the state if that fails.
  *
- * Needs all changes.
+ * In a Stack this holds within each instance of a component. Needs all changes.
  */
-export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts, dialect }: ApplyGraphInput): void {
-  const actions = [...draft.vertices()].filter((vertex) => vertex.kind === "destroy" || vertex.kind === "apply");
-  if (!actions.some(({ kind }) => kind === "destroy")) return;
-  const forgotten = hasFeature(dialect, "forgetsOrderDestroys")
-    ? [...draft.vertices()].filter((each) => each.kind === "forget")
-    : [];
+export function connectDestroys(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
+  const steps = [...draft.vertices()].filter(
+    (vertex) => vertex.kind === "destroy" || vertex.kind === "apply" || vertex.kind === "forget",
+  );
+  for (const related of byStackInstance(input.config, steps)) connectAmong(related, draft, input);
+}
+
+function connectAmong(
+  steps: readonly (ApplyVertex | DestroyVertex | ForgetVertex)[],
+  draft: GraphDraft<Vertex>,
+  { plan, facts, dialect }: ApplyGraphInput,
+): void {
+  if (!steps.some(({ kind }) => kind === "destroy")) return;
+  const actions = steps.filter((vertex) => vertex.kind !== "forget");
+  const forgotten = hasFeature(dialect, "forgetsOrderDestroys") ? steps.filter(({ kind }) => kind === "forget") : [];
   const groups = new ChangeGroups([...actions, ...forgotten], plan.priorState);
   const edges = new GroupEdges(draft);
   for (const vertex of actions) {

@@ -1,9 +1,11 @@
 import type { ModuleNode } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
+import { isStack } from "../../stack-components.js";
+import type { ConfigGraphInput } from "../config-graph-input.js";
 import { type ConfigVertex, isInCalledModule, type ModuleCallVertex, type ModuleEndVertex } from "../vertex.js";
 
 /** Make everything inside a module wait until the calls of the module are expanded, and their end wait for everything. */
-export function connectModules(draft: GraphDraft<ConfigVertex>): void {
+export function connectModules(draft: GraphDraft<ConfigVertex>, { config }: Pick<ConfigGraphInput, "config">): void {
   const starts = new Map<ModuleNode, ModuleCallVertex>();
   const ends = new Map<ModuleNode, ModuleEndVertex>();
   for (const vertex of draft.vertices()) {
@@ -13,7 +15,8 @@ export function connectModules(draft: GraphDraft<ConfigVertex>): void {
   if (starts.size === 0) return;
   for (const vertex of draft.vertices()) {
     // An object of a removed module is no part of the module around it: targeting one must not select the other.
-    if (vertex.kind === "orphan" && !isInCalledModule(vertex)) continue;
+    // But a component of a Stack is whole only with it.
+    if (vertex.kind === "orphan" && !isInCalledModule(vertex) && !isStack(config)) continue;
     const start = starts.get(vertex.module);
     if (start !== undefined) draft.connect({ vertex, waitsFor: start });
     const end = ends.get(vertex.module);

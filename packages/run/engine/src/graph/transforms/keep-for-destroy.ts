@@ -2,6 +2,7 @@ import { formatConfigResource, isDestroyEvent, type Reference } from "@landform/
 import { type GraphDraft, reachable } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { referencesIn } from "@landform/lang";
+import { isStack } from "../../stack-components.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import { completeChecks, withChecksNeeded } from "../program-checks.js";
 import { type ConfigVertex, isEphemeral } from "../vertex.js";
@@ -11,7 +12,7 @@ import { isOfResource } from "./keep-selected.js";
 /**
  * Drop what destroying does not need: what resources refer to no longer counts, only what their providers refer to, what
  * it takes to open ephemeral resources for those, and what `prevent_destroy` and destroy triggers refer to. Not even how
- * many instances a module has matters then: the state knows. Needs all edges.
+ * many instances a module has matters then: the state knows. A Stack still checks those of its components. Needs all edges.
  */
 export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput): void {
   draft.retain(
@@ -24,7 +25,9 @@ export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGra
     for (const waitsFor of references.flatMap((reference) => index.referredTo(object.module, reference)))
       draft.connect({ vertex: object, waitsFor });
     const isLiteral = references.length === 0;
-    return [...draft.dependenciesOf(object)].filter(({ kind }) => kind !== "moduleCall" || !isLiteral);
+    return [...draft.dependenciesOf(object)].filter(
+      ({ kind, module }) => kind !== "moduleCall" || !isLiteral || isStack(module),
+    );
   });
   const triggers = [...draft.vertices()].filter(
     (vertex) =>

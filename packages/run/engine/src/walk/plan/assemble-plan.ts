@@ -57,6 +57,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     ephemeralVariables,
     ...(sources.size > 0 && { variableSources: sources }),
     ...(components.size > 0 && { components }),
+    ...(results.removedInstances.size > 0 && { removedInstances: [...results.removedInstances.keys()].sort() }),
     changes,
     deferred: [...results.deferred].sort((a, b) => compareStrings(a.address, b.address)),
     drift,

@@ -5,12 +5,12 @@ import { configureProvider } from "../configure-provider.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
 import { evaluateVariable } from "../evaluate-variable.js";
-import { expandModuleCall } from "../expand-module-call.js";
 import { expandChecked } from "../expand-resource.js";
 import { expandAction } from "../invocations/action-config.js";
 import { planTrigger } from "../invocations/plan-trigger.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import type { Run } from "../run.js";
+import { expandAndClaim } from "./claim-stack-instances.js";
 import type { PlanRun } from "./plan-run.js";
 import { planToDestroy } from "./plan-to-destroy.js";
 
@@ -31,7 +31,7 @@ export function planDestroyVertex(vertex: ConfigVertex, run: PlanRun): Findings 
     case "output":
       return evaluateUnchecked(vertex, run);
     case "moduleCall":
-      return expandModuleCall(vertex, run);
+      return expandAndClaim(vertex, run);
     case "provider":
       return configureProvider(vertex, run);
     case "expansion":

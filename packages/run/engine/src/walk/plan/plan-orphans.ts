@@ -119,7 +119,7 @@ function orphanTask(
     const previousAddress = run.previousAddress(address);
     const removal =
       declared === undefined ? removalOf(run.removed, configResourceOf(address), block.dialect) : undefined;
-    const destroy = removal?.destroy;
+    const destroy = run.results.isForgotten(address) ? false : removal?.destroy;
     const hasMoved = previousAddress !== address && reason === "delete_because_no_resource_config";
     const orphan: OrphanObject = {
       stored,

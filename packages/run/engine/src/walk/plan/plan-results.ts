@@ -13,6 +13,7 @@ import type { LiveModule } from "../../evaluate/live-module.js";
 import { CheckResults } from "../../resource/checks/check-results.js";
 import type { ProgramCheckStatus, UndestroyableObject } from "../../resource/findings.js";
 import { sameSensitivity } from "../../resource/marks.js";
+import { stackInstanceOf } from "../../stack-components.js";
 import { ResourcePlaces } from "./resource-places.js";
 
 export interface ModuleOutput {
@@ -33,6 +34,8 @@ export class PlanResults {
   readonly undestroyable: UndestroyableObject[] = [];
   /** By the address of each check. */
   readonly programChecks = new Map<string, ProgramCheckStatus>();
+  /** The component instances that a Stack's `removed` blocks name, by `formatModuleInstance`. */
+  readonly removedInstances = new Map<string, { readonly destroy: boolean }>();
   /** The number of objects that a minimal refresh has not read. */
   unreadObjects = 0;
   readonly checks: CheckResults;
@@ -56,6 +59,11 @@ export class PlanResults {
 
   programChecksThatAre(wanted: ProgramCheckStatus): readonly string[] {
     return [...this.programChecks].flatMap(([address, status]) => (status === wanted ? [address] : []));
+  }
+
+  /** Whether a Stack's `removed` block forgets the component instance that has this resource. */
+  isForgotten(resource: AbsResource): boolean {
+    return this.removedInstances.size > 0 && this.removedInstances.get(stackInstanceOf(resource))?.destroy === false;
   }
 
   addChange(change: ResourceInstanceChange, delaysReads = true): void {

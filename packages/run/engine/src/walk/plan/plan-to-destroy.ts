@@ -86,7 +86,7 @@ async function planObject(
   if (recorded === undefined) return { diagnostics: [], effects: undestroyable() };
   // Not every provider is asked to plan deletions, so a read finds out whether it still defers.
   if (run.deferredEarlier?.has(name)) await refreshObject(instance, recorded, diags, deposedKey);
-  const planned = await planRemoval(instance, recorded, undefined, diags);
+  const planned = await planRemoval(instance, recorded, run.results.isForgotten(address) ? false : undefined, diags);
   if (planned === undefined) return { diagnostics: [], effects: undestroyable() };
   const change = placed(instance, previousAddress, planned, deposedKey);
   const effects: Effect[] = [{ kind: "change", change }];

@@ -10,13 +10,13 @@ import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
 import { evaluateProgramCheck } from "../evaluate-program-check.js";
 import { evaluateVariable } from "../evaluate-variable.js";
-import { expandModuleCall } from "../expand-module-call.js";
 import { expandResource } from "../expand-resource.js";
 import { expandAction } from "../invocations/action-config.js";
 import { planDirectInvocation } from "../invocations/plan-direct-invocation.js";
 import { planTrigger } from "../invocations/plan-trigger.js";
 import { recordValue } from "../walk.js";
 import { checkSelfReferences } from "./check-self-references.js";
+import { expandAndClaim } from "./claim-stack-instances.js";
 import { planOrphans } from "./plan-orphans.js";
 import { planResource } from "./plan-resource.js";
 import type { PlanRun } from "./plan-run.js";
@@ -35,7 +35,7 @@ export function planVertex(
     case "output":
       return evaluateOutput(vertex, run, { severity: run.options.conditionSeverity, before: outputsBefore });
     case "moduleCall":
-      return expandModuleCall(vertex, run);
+      return expandAndClaim(vertex, run);
     case "moduleEnd":
       return nothingFound;
     case "provider":
@@ -81,6 +81,9 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
       break;
     case "invocation":
       run.results.invocations.push(effect.invocation);
+      break;
+    case "instanceRemoved":
+      run.results.removedInstances.set(effect.instance, effect);
       break;
     case "drift":
       run.results.drift.push(effect.change);

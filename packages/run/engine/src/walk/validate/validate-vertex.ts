@@ -20,6 +20,7 @@ import { type Effect, type Findings, nothingFound } from "../../resource/finding
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
+import { evaluateRemovals } from "../evaluate-removals.js";
 import { evaluateVariableWithAdvice } from "../evaluate-variable.js";
 import { expandModuleCall } from "../expand-module-call.js";
 import { validateAction, validateCaller } from "../invocations/action-config.js";
@@ -113,6 +114,7 @@ function validateModuleCall(vertex: ModuleCallVertex, run: Run): Findings {
   const diags = new DiagnosticList();
   const { call } = vertex;
   diags.addAll(expandModuleCall(vertex, run, true).diagnostics);
+  evaluateRemovals(vertex, run, diags);
   const by = repeatedBy(call);
   const repetition: Repetition = { kind: "unknown", ...(by && { by }) };
   const effects = run.modules.instancesOf(vertex.module).map((module): Effect => {
