@@ -92,7 +92,7 @@ export {
   unprotectedMoveError,
   writtenProtection,
 } from "./protection.js";
-export type { RemovedComponent, StackComponents } from "./stack-components.js";
+export type { RemovedComponent } from "./stack-components.js";
 export { checkTestProviders } from "./tests/check-test-providers.js";
 export { formatOverrideTarget } from "./tests/format-override-target.js";
 export { loadTestFiles } from "./tests/load-test-files.js";
