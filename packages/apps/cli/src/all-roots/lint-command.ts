@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { isConfigurationFile } from "@landform/analysis";
-import { isProgramFile } from "@landform/config";
+import { isComponentFile } from "@landform/config";
 import { draftRoots, matchNames, plainRun } from "@landform/multi-root";
 import { pathOf } from "@landform/repository/roots";
 import { takeFlags } from "@landform/system";
@@ -63,7 +63,7 @@ export function lint(lintHere: Command["run"]): Command {
 function hasCode(directory: string): boolean {
   try {
     return readdirSync(directory).some(
-      (name) => isConfigurationFile(name) || isProgramFile(name) || /^terragrunt(?:\.stack)?\.hcl$/.test(name),
+      (name) => isConfigurationFile(name) || isComponentFile(name) || /^terragrunt(?:\.stack)?\.hcl$/.test(name),
     );
   } catch {
     return true;
