@@ -1,5 +1,5 @@
 import type { ModuleNode } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { Expression, Scope } from "@landform/hcl";
 
 /** One deployment of a Terraform Stack, as its `*.tfdeploy.hcl` files and the roots file describe it. */
@@ -11,9 +11,11 @@ export interface Deployment {
   readonly destroys: boolean;
   /** The variables whose values only HashiCorp's service has, each with the error for a run that does not get one. */
   readonly serviceInputs: ReadonlyMap<string, Diagnostic>;
+  /** Where the deployment files give the other inputs, unless the roots file overrides them. */
+  readonly inputPlaces: ReadonlyMap<string, SourceRange>;
   /** The checks of the deployment's group. */
   readonly checks: readonly ApprovalCheck[];
-  /** The texts of the deployment files. */
+  /** The texts of the Stack's files. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
 }
 

@@ -46,9 +46,10 @@ export async function inDirectories(
     if (exitCode !== 0 && run.failsFast) break;
     const { unit, options } = root;
     const args = argumentsOf(root);
-    const { dialect, workspace, variables } = options;
+    const { dialect, workspace, variables, deployment } = options;
     const env = { ...(options.env ?? context.env), TF_WORKSPACE: workspace };
-    const own = unit ? {} : { dialect, env, ...(variables && { variables }) };
+    const forProjects = { ...context.forProjects, deployment };
+    const own = unit ? {} : { dialect, env, forProjects, ...(variables && { variables }) };
     context.terminal.err(`# ${escapeLine(title)}\n`);
     for (const { name } of roots) run.onStage?.(name, "started");
     process.chdir(path.resolve(start, directory));

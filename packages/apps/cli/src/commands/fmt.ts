@@ -30,7 +30,7 @@ export const fmt: Command = {
     synopsis: "fmt [options] [target...]",
     summary: "Reformat your configuration in the standard style",
     description: [
-      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars), test and query files, landform.hcl and landform.roots.hcl in the standard style. Files in JSON syntax stay as they are.",
+      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars), test and query files, the files of a Terraform Stack that has a backend, landform.hcl and landform.roots.hcl in the standard style. Files in JSON syntax stay as they are.",
       'Each target is a directory or a file; the default is the current directory. "-" formats standard input and prints the result.',
     ],
     options: [

@@ -46,6 +46,8 @@ export interface Change {
  * commit.
  */
 const mostCopies = 10;
+/** Matches the files from which an edit can remove a root. */
+const listsRoots = /(?:terragrunt\.stack\.hcl|\.tfdeploy\.(?:hcl|json))$/;
 const stackFiles = ":(glob)**/terragrunt.stack.hcl";
 
 /** Caches each run's `RootHistory`, so that its steps and rounds share their searches. */
@@ -129,7 +131,7 @@ export class RootHistory {
     await this.#fetchRecentTrees();
     const listed = await this.#tryGit([...log, "--name-status", "--relative", "-z", "HEAD", "--"]);
     const mayRemove = ([, status = "", file = ""]: RegExpMatchArray): boolean =>
-      (status === "D" && definesRoot(file)) || file === rootsFileName || file.endsWith("terragrunt.stack.hcl");
+      (status === "D" && definesRoot(file)) || file === rootsFileName || listsRoots.test(file);
     const parents = (listed?.split("\0/") ?? []).flatMap((entry) => {
       const [, parent] = /^([\da-f]+)/.exec(entry) ?? [];
       return parent && [...entry.matchAll(/[\0\n]([A-Z])\0([^\0]+)/g)].some(mayRemove) ? parent : [];

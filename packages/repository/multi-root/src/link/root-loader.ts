@@ -102,7 +102,11 @@ export class RootLoader {
     const { roots, scanner, unevaluated } = this.#set;
     // A unit that has no working copy may declare any variable.
     if (unevaluated !== undefined || [...roots.values()].some(({ unit }) => unit?.unprepared)) return [];
-    const inFile = names.flatMap((name) => [...(roots.get(name)?.settings.variables?.keys() ?? [])]);
+    const inFile = names.flatMap((name) => {
+      const { variables, deployment } = roots.get(name)?.settings ?? {};
+      // A Stack ignores the inputs of a deployment that it does not declare.
+      return [...(variables?.keys() ?? [])].filter((variable) => !deployment?.inputPlaces.has(variable));
+    });
     const isInLoadedRoot = (variable: string): boolean =>
       [...this.#loaded.values()].some(({ project }) => project.root.module.variables.has(variable));
     const isInText = (variable: string): boolean =>

@@ -35,7 +35,9 @@ export async function leftOutWorkspacesNote(set: SelectedRoots, run: RootsRun): 
   );
   const parts = described.flat();
   if (parts.length === 0) return undefined;
-  return `Not planned: other workspaces of ${abbreviated(parts)}. Declare them in ${rootsFileName}, or select one with TF_WORKSPACE.`;
+  const hasStack = whole.some(([, [root]], index) => root?.settings.deployment && described[index]?.length);
+  const ofStack = hasStack ? " In a Terraform Stack, each needs a deployment block." : "";
+  return `Not planned: other workspaces of ${abbreviated(parts)}. Declare them in ${rootsFileName}, or select one with TF_WORKSPACE.${ofStack}`;
 }
 
 /**

@@ -80,13 +80,18 @@ export function projectOpenerForWatch(
     const { root, sources } = rootOf(listed, disk, diags);
     if (root === undefined || diags.hasErrors)
       return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
-    const { variables } = await runSettingsOfRoot(root, {
+    const { variables, deployment } = await runSettingsOfRoot(root, {
       directory: roots.path,
       env: {},
       variables: project.variables ?? [],
     });
     const optionalVariables = [...(root.settings.variables?.keys() ?? [])];
-    return { project: { ...project, variables }, diagnostics: [], rootsDirectory: roots.path, optionalVariables };
+    return {
+      project: { ...project, variables, deployment },
+      diagnostics: [],
+      rootsDirectory: roots.path,
+      optionalVariables,
+    };
   };
 }
 

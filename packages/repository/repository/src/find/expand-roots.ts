@@ -7,7 +7,6 @@ import { type RootSettings, rootError, type WiredInput } from "../root.js";
 import {
   decodeBackendType,
   reportBackendOfPlainRoot,
-  reportNoDeployments,
   reportRepeatedStack,
   settingsOfDeployment,
 } from "./deployments/deployment-roots.js";
@@ -164,7 +163,6 @@ function rootsOfStack(
   const own = blocks.filter(({ label }) => !label.includes("*"));
   for (const argument of ["for_each", "on_demand"].flatMap((name) => lastArgument(name, own) ?? []))
     reportRepeatedStack(directory, argument, diags);
-  if (deployments.length === 0) reportNoDeployments(directory, diags);
   return deployments.flatMap((deployment) => {
     const { name, range } = deployment;
     const backend = decodeBackendType(lastArgument("backend", blocksFor(name, blocks)), scope, diags);

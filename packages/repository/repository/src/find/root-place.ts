@@ -36,8 +36,13 @@ export async function runSettingsOfRoot(root: DeclaredRoot, options: SharedOptio
   );
   if (variables?.size) {
     const lines = [...variables].map(([name, value]) => `${name} = ${formatValue(value)}\n`);
-    const origin = deployment ? `inputs of deployment.${deployment.name}` : `variables in ${rootsFileName}`;
-    own.push({ kind: "file", path: `<${origin}>`, content: Buffer.from(lines.join("")) });
+    const places = deployment && { places: deployment.inputPlaces };
+    own.push({
+      kind: "file",
+      path: `<variables in ${rootsFileName}>`,
+      content: Buffer.from(lines.join("")),
+      ...places,
+    });
   }
   return {
     directory,

@@ -60,9 +60,8 @@ export class RootsDirectory {
   /** One root for each environment of these directories, and for each of `stages` that they allow. See `expandRoots`. */
   expand(paths: readonly string[], diags: DiagnosticSink, stages?: readonly string[]): readonly DeclaredRoot[] {
     return expandRoots(this.path, paths, this.file, diags, stages, (name) => {
-      const directory = path.join(this.path, name);
-      if (!this.scanner.scan(directory).isStack) return undefined;
-      const stack = readDeployments(name, directory, this.scanner, diags);
+      if (!this.scanner.scan(path.join(this.path, name)).isStack) return undefined;
+      const stack = readDeployments(name, path.join(this.spelled, name), this.scanner, diags);
       for (const [file, text] of stack.sources) this.sources.set(file, text);
       return stack;
     });

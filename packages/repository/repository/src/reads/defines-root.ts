@@ -1,6 +1,12 @@
+import path from "node:path";
 import { isConfigurationFile } from "@landform/analysis";
+import { isStacksFile } from "@landform/config";
 
-/** Whether a file is part of what defines a root: a configuration file, a Terragrunt file or a lock file. */
+/** Whether a file is part of what defines a root: a configuration file, a Stack's or Terragrunt's file, or a lock file. */
 export function definesRoot(file: string): boolean {
-  return isConfigurationFile(file) || /(?:terragrunt|\.terraform\.lock)\.hcl(?:\.json)?$/.test(file);
+  return (
+    isConfigurationFile(file) ||
+    isStacksFile(path.basename(file)) ||
+    /(?:terragrunt|\.terraform\.lock)\.hcl(?:\.json)?$/.test(file)
+  );
 }

@@ -10,6 +10,7 @@ import {
   limits,
   type WithDiagnostics,
 } from "@landform/diagnostics";
+import { evaluate } from "@landform/hcl";
 import { type ProcessEnvironment, readBounded } from "@landform/system";
 import type { VariableOption } from "../variable-option.js";
 
@@ -63,7 +64,7 @@ async function automaticFiles({ directory, names: listed }: CollectOptions): Pro
 }
 
 function addFile(
-  file: { readonly path: string; readonly content?: Uint8Array },
+  file: Omit<Extract<VariableOption, { kind: "file" }>, "kind">,
   collect: CollectOptions,
   given: Map<string, RawInput>,
   diags: DiagnosticSink,
@@ -72,7 +73,14 @@ function addFile(
   if (content === undefined) return;
   // The library passes its caller's values as a file with a name in angle brackets.
   if (!file.path.startsWith("<")) markAsFallbacks(given);
-  for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) given.set(name, input);
+  for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) {
+    const range = file.places?.get(name);
+    if (range === undefined || input.kind !== "expression") given.set(name, input);
+    else {
+      const value = evaluate(input.expression, undefined, diags);
+      given.set(name, { ...input, expression: { kind: "literal", value, range } });
+    }
+  }
 }
 
 function markAsFallbacks(given: Map<string, RawInput>): void {

@@ -41,8 +41,16 @@ export function readDeploymentFiles(
   const sources = new Map<string, Uint8Array>();
   const blocks = new Map<string, Block>();
   const locals: Block[] = [];
-  for (const name of names.filter(isDeploymentFile).sort()) {
-    for (const block of blocksIn(path.join(directory, name), files, sources, diags)) {
+  for (const name of names.filter(isStacksFile).sort()) {
+    const file = path.join(directory, name);
+    const bytes = readFile(file, files, diags);
+    // Component files are kept too, so that a snippet can hide the values of their secret variables.
+    if (bytes !== undefined) sources.set(file, bytes);
+    if (bytes === undefined || !/\.tfdeploy\.\w+$/.test(name)) continue;
+    const parsed = parseFile(bytes, file);
+    sources.set(file, parsed.source);
+    for (const diagnostic of parsed.diagnostics) diags.add(diagnostic);
+    for (const block of contentOf(parsed.value, fileSchema, diags).blocks) {
       const address = [block.type, ...block.labels].join(".");
       if (block.type === "locals") locals.push(block);
       else if (block.type === "orchestrate")
@@ -60,25 +68,11 @@ export function readDeploymentFiles(
 const betaAdvice =
   "orchestrate belongs to the beta of Terraform Stacks. Write its checks in a deployment_auto_approve block, and list that in a deployment_group.";
 
-function isDeploymentFile(name: string): boolean {
-  return isStacksFile(name) && /\.tfdeploy\.\w+$/.test(name);
-}
-
-function blocksIn(
-  file: string,
-  files: FileReader,
-  sources: Map<string, Uint8Array>,
-  diags: DiagnosticSink,
-): readonly Block[] {
-  let bytes: Uint8Array;
+function readFile(file: string, files: FileReader, diags: DiagnosticSink): Uint8Array | undefined {
   try {
-    bytes = files.read(file);
+    return files.read(file);
   } catch (error) {
-    diags.add(rootError("Failed to read a deployment file", `${file} cannot be read: ${fileProblem(error, file)}.`));
-    return [];
+    diags.add(rootError("Failed to read a file of a Stack", `${file} cannot be read: ${fileProblem(error, file)}.`));
+    return undefined;
   }
-  const parsed = parseFile(bytes, file);
-  sources.set(file, parsed.source);
-  for (const diagnostic of parsed.diagnostics) diags.add(diagnostic);
-  return contentOf(parsed.value, fileSchema, diags).blocks;
 }

@@ -1,3 +1,4 @@
+import type { Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Attribute, Scope } from "@landform/hcl";
 import { type RootSettings, rootError } from "../../root.js";
@@ -18,19 +19,20 @@ export function decodeBackendType(
   return undefined;
 }
 
-/** Complete the settings of the `root` blocks with a deployment. The roots file wins, and other roots' outputs win over that. */
+/** Complete the settings of the `root` blocks with a deployment. Their variables override its inputs. */
 export function settingsOfDeployment(
   settings: RootSettings,
   backend: string,
   { inputs, inputsArgument, problems, range: _, ...deployment }: DeclaredDeployment,
 ): RootSettings {
-  const { workspace = deployment.name, variables = [], variableExpressions = [] } = settings;
+  const { workspace = deployment.name, variables = new Map<string, Value>(), variableExpressions = [] } = settings;
+  const inputPlaces = new Map([...deployment.inputPlaces].filter(([name]) => !variables.has(name)));
   return {
     ...settings,
     workspace,
     variables: new Map([...inputs, ...variables]),
     variableExpressions: [...(inputsArgument ? [inputsArgument.expression] : []), ...variableExpressions],
-    deployment: { ...deployment, backend },
+    deployment: { ...deployment, backend, inputPlaces },
     problems,
   };
 }
@@ -43,9 +45,4 @@ export function reportBackendOfPlainRoot(directory: string, argument: Attribute,
 export function reportRepeatedStack(directory: string, argument: Attribute, diags: DiagnosticSink): void {
   const detail = `The environments of ${directory} are its deployment blocks. Remove ${argument.name} from its block in ${rootsFileName}.`;
   diags.add(rootError(`Invalid ${argument.name} argument`, detail, argument.range));
-}
-
-export function reportNoDeployments(directory: string, diags: DiagnosticSink): void {
-  const detail = `The Terraform Stack ${directory} has no deployment block, so no command runs there. Any states that it had are left as they are.`;
-  diags.add({ severity: "warning", summary: "Root has no environments", detail });
 }

@@ -1,8 +1,18 @@
 import path from "node:path";
+import { keysOf } from "@landform/analysis";
 import { isStacksFile } from "@landform/config";
 import { asMap, isWhollyKnown, objectValue, type Value, withoutMarksDeep } from "@landform/cty";
-import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import { type Attribute, type Block, contentOf, evaluate, type Scope, staticList, traversalOf } from "@landform/hcl";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import {
+  type Attribute,
+  type Block,
+  contentOf,
+  evaluate,
+  isValidIdentifier,
+  type Scope,
+  staticList,
+  traversalOf,
+} from "@landform/hcl";
 import type { Deployment } from "@landform/project";
 import { rootError } from "../../root.js";
 import { isMapOrObject, isTrue } from "../literal-values.js";
@@ -34,15 +44,17 @@ const groupSchema = optional("auto_approve_checks", "eager_plan", "failure_toler
 const ruleSchema = { attributes: [], blocks: [{ type: "check", labels: [] }] };
 const checkSchema = { attributes: [{ name: "condition", required: true }, { name: "reason" }], blocks: [] };
 
-/** Read the deployments of the Terraform Stack that is called `name`, in the absolute path `directory`. */
+/** Read the deployments of the Terraform Stack that is called `name`. Diagnostics name its directory as `spelled`. */
 export function readDeployments(
   name: string,
-  directory: string,
+  spelled: string,
   scanner: ModuleScanner,
-  diags: DiagnosticSink,
+  sink: DiagnosticSink,
 ): StackDeployments {
+  const diags = new DiagnosticList();
+  const directory = path.resolve(spelled);
   const { names } = scanner.scan(directory);
-  const files = readDeploymentFiles(directory, names, scanner.files, diags);
+  const files = readDeploymentFiles(spelled, names, scanner.files, diags);
   const filesRead = new Set(names.filter(isStacksFile).map((each) => path.join(directory, each)));
   const createScope = createScopeFactory(directory, filesRead);
   const ofService = serviceValues(files.blocks);
@@ -54,6 +66,11 @@ export function readDeployments(
   const deployments = [...files.blocks.values()]
     .filter(({ type }) => type === "deployment")
     .map((block) => decodeDeployment(block, stack, diags));
+  if (deployments.length === 0 && !diags.hasErrors) {
+    const detail = `The Terraform Stack ${name} has no deployment block, so no command runs there. Any states that it had are left as they are.`;
+    diags.add({ severity: "warning", summary: "Root has no environments", detail });
+  }
+  diags.addTo(sink);
   return { deployments, filesRead: [...filesRead], sources: files.sources };
 }
 
@@ -88,22 +105,33 @@ function decodeInputs(
   root: string,
   { scope, blocks }: Stack,
   diags: DiagnosticSink,
-): Pick<DeclaredDeployment, "inputs" | "serviceInputs"> {
+): Pick<DeclaredDeployment, "inputs" | "serviceInputs" | "inputPlaces"> {
   const inputs = new Map<string, Value>();
   const serviceInputs = new Map<string, Diagnostic>();
-  if (argument === undefined) return { inputs, serviceInputs };
-  const { range } = argument.expression;
-  const given = evaluate(argument.expression, scope, diags);
+  const inputPlaces = new Map<string, SourceRange>();
+  const found = { inputs, serviceInputs, inputPlaces };
+  if (argument === undefined) return found;
+  const problems = new DiagnosticList();
+  const given = evaluate(argument.expression, scope, problems);
+  problems.addTo(diags);
+  if (problems.hasErrors) return found;
   if (!isMapOrObject(given)) {
     const detail = '"inputs" must be an object, such as { name = value }, whose names do not come from the service.';
-    diags.add(rootError("Invalid inputs of a deployment", detail, range));
-    return { inputs, serviceInputs };
+    diags.add(rootError("Invalid inputs of a deployment", detail, argument.expression.range));
+    return found;
   }
+  const keys = keysOf(argument.expression);
   const ofWhole = withoutMarksDeep(given).marks;
   for (const [variable, marked] of asMap({ ...given, marks: new Set() })) {
     const { value, marks } = withoutMarksDeep(marked);
+    const range = keys.findLast(({ name }) => name === variable)?.nameRange ?? argument.nameRange;
+    if (!isValidIdentifier(variable))
+      diags.add(
+        rootError("Invalid inputs of a deployment", `${JSON.stringify(variable)} cannot name a variable.`, range),
+      );
     if (isWhollyKnown(value)) {
       inputs.set(variable, value);
+      inputPlaces.set(variable, range);
       continue;
     }
     // Some functions move the marks of their arguments to the whole result.
@@ -112,7 +140,7 @@ function decodeInputs(
     if (named.length > 0) serviceInputs.set(variable, missingServiceInput(root, variable, named, range));
     else diags.add(rootError("Invalid inputs of a deployment", `"${variable}" must be the same in every run.`, range));
   }
-  return { inputs, serviceInputs };
+  return found;
 }
 
 function checksOfGroup(reference: Attribute | undefined, stack: Stack, diags: DiagnosticSink): Deployment["checks"] {

@@ -1,0 +1,48 @@
+// @module-tag long
+import { expect, it } from "vitest";
+import { object, repository, root } from "../testdata/repository.js";
+
+const deployments = (dev: string) => ({
+  "shop/main.tfdeploy.hcl": `
+deployment "dev" {
+  ${dev}
+  deployment_group = deployment_group.careful
+}
+deployment "prod" {}
+deployment_group "careful" { auto_approve_checks = [deployment_auto_approve.never] }
+deployment_auto_approve "never" {
+  check { condition = false }
+}`,
+});
+const stack = {
+  "landform.roots.hcl": `root "shop" {
+    backend        = "local"
+    workspace      = "default"
+    backend_config = { path = "STATES/\${each.key}.tfstate" }
+  }`,
+  "shop/main.tfcomponent.hcl": `
+required_providers {
+  terraform = { source = "terraform.io/builtin/terraform" }
+}
+provider "terraform" "main" {}
+component "site" {
+  source    = "./site"
+  providers = { terraform = provider.terraform.main }
+}`,
+  "shop/site/main.tf": object("x", '"one"'),
+};
+
+it("pull requests create and destroy the deployments of a Terraform Stack, and are the review that a check asks for", async () => {
+  const repo = repository(root("kept"));
+  await repo.seed();
+  expect(await repo.plan(repo.open({ ...stack, ...deployments("") }))).toMatchObject({ result: true });
+  repo.merge(1);
+  expect(await repo.apply()).toMatchObject({ result: true });
+  expect([repo.inputs("dev"), repo.inputs("prod")]).toEqual([{ x: "one" }, { x: "one" }]);
+
+  expect(await repo.plan(repo.open(deployments("destroy = true")))).toMatchObject({ result: true });
+  expect(repo.comment(2).body).toContain("1 to destroy");
+  repo.merge(2);
+  expect(await repo.apply()).toMatchObject({ result: true });
+  expect([repo.inputs("dev"), repo.inputs("prod")]).toEqual([{}, { x: "one" }]);
+});
