@@ -7,6 +7,7 @@ export const keywords: Readonly<Record<string, string>> = {
     "cheat sheet format code fmt validate console debug expression print output pass variable tfvars",
   "getting-started/from-terraform": "switch migrate drop-in compatible convert go back license",
   "getting-started/from-terragrunt": "terragrunt run-all dependency order mock outputs units alternative",
+  "getting-started/from-terraform-stacks": "tfcomponent tfdeploy component deployment",
   "getting-started/from-cdktf": "cdk cdktf deprecated alternative stacks",
   "getting-started/from-hcp-terraform": "leave move off cloud enterprise tfc tfe export workspaces",
   "guides/drift":

@@ -9,6 +9,11 @@ it("everyday-work.md works as it is written", async () => {
   expect(box.read("web.env")).toContain("LOG_LEVEL=warn");
 });
 
+it("from-terraform-stacks.md ends with the page of one deployment", async () => {
+  const box = await followGuide("docs/getting-started/from-terraform-stacks.md");
+  expect(readdirSync(`${box.directory}/shop`).filter((name) => name.endsWith(".html"))).toEqual(["market.html"]);
+});
+
 it("testing.md reports each run, and leaves no object or state behind", async () => {
   const box = await followGuide("docs/guides/testing.md");
   expect(box.read("report.xml").match(/<testcase /g)).toHaveLength(6);
