@@ -20,7 +20,7 @@ export interface Deployment {
 }
 
 /** A `check` of a `deployment_auto_approve` block. */
-export interface ApprovalCheck {
+interface ApprovalCheck {
   /** The address of that block. */
   readonly rule: string;
   readonly condition: Expression;
