@@ -295,6 +295,16 @@ describe("rounds", () => {
     ]);
   });
 
+  it("finishes an upstream component in the first round, also with what the unknown keys do not need", async () => {
+    const { run } = deployment();
+    const modules = (version) => ({
+      base: source(version) + object("b", `value = ${version}\n${after("a")}`),
+      app: byValue,
+    });
+    await run(chain, modules(1));
+    expect(await run(chain, modules(2))).toEqual(["update a, update b", expect.stringContaining("create k2")]);
+  });
+
   it("defers the removal of an instance on which a deferred component has depended", async () => {
     const { run } = deployment();
     const modules = (version) => ({ base: source(version), app: byValue, old: object("o") });
