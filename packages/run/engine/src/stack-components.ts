@@ -11,7 +11,7 @@ interface InModuleInstance {
 }
 
 /** For each component, the others that it depends on, however indirectly. */
-export type StackOrder = ReadonlyMap<string, ReadonlySet<string>>;
+type StackOrder = ReadonlyMap<string, ReadonlySet<string>>;
 
 export const isStack = ({ module }: ModuleNode): boolean => module.stackComponents !== undefined;
 

@@ -7,7 +7,7 @@ import { connectInstanceActions } from "./ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "./ordering/connect-own-instances.js";
 import { connectProgramChecks } from "./ordering/connect-program-checks.js";
 import { connectReads } from "./ordering/connect-reads.js";
-import { connectFormerDependents, connectStackComponents } from "./ordering/connect-stack-components.js";
+import { connectRemovedInstances, connectStackComponents } from "./ordering/connect-stack-components.js";
 import { connectTriggers } from "./ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "./ordering/drop-edges-between-providers.js";
 import { hastenDeletions } from "./ordering/hasten-deletions.js";
@@ -41,7 +41,7 @@ export function applyGraph(
       connectInstanceActions,
       connectProgramChecks,
       ...further,
-      connectFormerDependents,
+      connectRemovedInstances,
       dropIdleProviders,
       keepForDestroyChanges,
     },

@@ -271,6 +271,13 @@ describe("removal", () => {
     expect(await run(...next)).toEqual(["destroy y, update x, destroy a"]);
   });
 
+  it("keeps a removed instance if a new dependent of its component fails", async () => {
+    const { run, cloud } = await started();
+    cloud.failing.add("create t");
+    const stack = eu + removed('app["us"]') + component("top", "depends_on = [component.app]");
+    expect(await run(stack, { ...modules, top: object("t") })).toEqual(["create t", "Creation failed"]);
+  });
+
   it("frees a name before the successor of a renamed component takes it", async () => {
     const { run } = deployment();
     const named = object("a") + output("test_object.a.id");

@@ -4,6 +4,7 @@ import type { ApplyGraphInput } from "../../graph/apply-graph-input.js";
 import { connectUnlessCyclic, type OptionalEdge } from "../../graph/ordering/connect-unless-cyclic.js";
 import { isDestroyedLate } from "../../graph/ordering/object-before.js";
 import { type ApplyVertex, type BarrierVertex, isConfigVertex, type Vertex } from "../../graph/vertex.js";
+import { stackInstanceOf } from "../../stack-components.js";
 import { ChangedBlocks } from "../common/changed-blocks.js";
 import { splitByPlace } from "./provider-places.js";
 import { type Leaving, likelySuccessions, type Succession, successionsByName } from "./successions.js";
@@ -26,12 +27,16 @@ export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput):
   if (leaving.length === 0 || made.length === 0) return;
   const blocks = new ChangedBlocks(plan.changes, vertices.filter(isConfigVertex), input);
   const madeByType = Map.groupBy(made, typeOf);
+  // A guess must not make a Stack destroy a removed instance before its former dependents are done.
+  const removed = new Set(plan.removedInstances);
+  const isInDeclaredInstance = ({ change }: Leaving) =>
+    removed.size === 0 || !removed.has(stackInstanceOf(change.address));
   const successions = [...Map.groupBy(leaving, typeOf)]
     .flatMap(([type, old]) => splitByPlace({ leaving: old, heirs: madeByType.get(type) ?? [] }, plan))
     .filter(({ heirs }) => heirs.length > 0)
     .flatMap(({ leaving: old, heirs }) => [
       ...successionsByName(old, heirs, blocks),
-      ...(plan.mayFollowRound ? likelySuccessions(old, heirs, blocks) : []),
+      ...(plan.mayFollowRound ? likelySuccessions(old.filter(isInDeclaredInstance), heirs, blocks) : []),
     ]);
   connectUnlessCyclic(
     draft,

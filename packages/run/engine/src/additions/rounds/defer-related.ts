@@ -6,7 +6,7 @@ import { instanceKeys } from "../../evaluate/repetition.js";
 import { isEphemeral } from "../../graph/vertex.js";
 import { canTrigger } from "../../resource/replace-triggers.js";
 import { withinStackComponent } from "../../stack-components.js";
-import { deferStackComponents } from "../../walk/plan/defer-stack-components.js";
+import { deferStackComponents, mayJoinDeferred } from "../../walk/plan/defer-stack-components.js";
 import { deferUnverifiable } from "../../walk/plan/defer-unverifiable.js";
 import { typeOf } from "../common/changed-blocks.js";
 import { EphemeralUsers } from "./ephemeral-users.js";
@@ -30,7 +30,7 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
   const { results } = round.run;
   const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new EphemeralUsers() };
   // These objects may give up a name in this round, which is free only in the next.
-  for (const change of results.changes)
+  for (const change of results.changes.filter(mayJoinDeferred(round.run)))
     if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
   for (let seen = 0; seen < results.deferred.length;) {
     addWaiting(waiting, results.deferred.slice(seen), round);

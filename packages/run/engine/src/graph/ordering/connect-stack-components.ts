@@ -1,12 +1,5 @@
 import type { GraphDraft } from "@landform/dag";
-import {
-  configuredOrder,
-  isStack,
-  type StackOrder,
-  stackComponentOf,
-  stackInstanceOf,
-  storedOrder,
-} from "../../stack-components.js";
+import { configuredOrder, isStack, stackComponentOf, stackInstanceOf, storedOrder } from "../../stack-components.js";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
 import { isConfigVertex, type Vertex } from "../vertex.js";
 import type { ChangeGroup } from "./change-groups.js";
@@ -22,7 +15,7 @@ type ComponentChanges = ReadonlyMap<string, ChangeGroup>;
  * and nothing that stays waits for them. Needs `addChanges`.
  */
 export function connectStackComponents(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
-  const { config, plan } = input;
+  const { config } = input;
   if (!isStack(config)) return;
   const { staying, leaving } = changesOfComponents(draft, input);
   const edges = new GroupEdges(draft);
@@ -38,24 +31,17 @@ export function connectStackComponents(draft: GraphDraft<Vertex>, input: ApplyGr
   }
   // An invalid input leaves its component untouched, unless its validation refers to the component's own objects.
   connectUnlessCyclic(draft, inputs);
-  connectUnlessCyclic(draft, waitsOfLeaving(edges, leaving, leaving, storedOrder(plan.previousRunState)));
-  if (plan.mode !== "destroy") return;
-  const configured = waitsOfLeaving(edges, leaving, leaving, configuredOrder(config));
-  connectUnlessCyclic(
-    draft,
-    configured.filter(({ vertex, waitsFor }) => !draft.dependenciesOf(vertex).has(waitsFor)),
-  );
+  awaitDependents(draft, leaving, leaving, input);
 }
 
 /**
- * Destroy a removed instance after the components that depended on it have let go of it. Needs all other orders, because
- * it gives way to them: a renamed component must free the names of its objects before its successor can take them.
+ * Destroy a removed instance after the components that depend on it, or did, have let go of it. Needs all other orders,
+ * because it gives way to them: a renamed component must free the names of its objects before its successor can take them.
  */
-export function connectFormerDependents(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
-  const { removedInstances, previousRunState } = input.plan;
-  if (removedInstances === undefined) return;
+export function connectRemovedInstances(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
+  if (input.plan.removedInstances === undefined) return;
   const { staying, leaving } = changesOfComponents(draft, input);
-  connectUnlessCyclic(draft, waitsOfLeaving(new GroupEdges(draft), leaving, staying, storedOrder(previousRunState)));
+  awaitDependents(draft, leaving, staying, input);
 }
 
 function changesOfComponents(
@@ -76,18 +62,23 @@ function changesOfComponents(
   return { staying: groupsOf("staying"), leaving: groupsOf("leaving") };
 }
 
-/** The edges that make each of `leaving` wait for those of `dependents` that follow it in `order`. */
-function waitsOfLeaving(
-  edges: GroupEdges,
+/** Make each of `leaving` wait for its `dependents`. If the state and the configuration disagree, the state wins. */
+function awaitDependents(
+  draft: GraphDraft<Vertex>,
   leaving: ComponentChanges,
   dependents: ComponentChanges,
-  order: StackOrder,
-): readonly OptionalEdge[] {
-  return [...dependents].flatMap(([name, changes]) =>
-    [...(order.get(name) ?? [])].flatMap((upstream) => {
-      const vertex = edges.startOf(leaving.get(upstream));
-      const waitsFor = vertex && edges.endOf(changes);
-      return vertex && waitsFor ? [{ vertex, waitsFor }] : [];
-    }),
-  );
+  { config, plan }: ApplyGraphInput,
+): void {
+  if (leaving.size === 0) return;
+  const edges = new GroupEdges(draft);
+  for (const order of [storedOrder(plan.previousRunState), configuredOrder(config)]) {
+    const wanted = [...dependents].flatMap(([name, changes]) =>
+      [...(order.get(name) ?? [])].flatMap((upstream) => {
+        const vertex = edges.startOf(leaving.get(upstream));
+        const waitsFor = vertex && edges.endOf(changes);
+        return vertex && waitsFor && !draft.dependenciesOf(vertex).has(waitsFor) ? [{ vertex, waitsFor }] : [];
+      }),
+    );
+    connectUnlessCyclic(draft, wanted);
+  }
 }

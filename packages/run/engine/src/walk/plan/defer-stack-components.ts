@@ -22,10 +22,9 @@ export function deferStackComponents(run: PlanRun, { isDestroy = false, isNeeded
     seen = results.deferred.length;
     const deferred = results.deferred.map(({ change }) => change);
     const unfinished = componentsOf(deferred.filter((change) => !isRemoved(change, run)));
-    const reverseOrders =
-      seen === 0 ? [] : [storedOrder(results.previousRun.snapshot()), ...(isDestroy ? [configured] : [])];
+    const orders = seen === 0 ? [] : [storedOrder(results.previousRun.snapshot()), configured];
     const inUse = new Set(
-      [...componentsOf(deferred)].flatMap((name) => reverseOrders.flatMap((order) => [...(order.get(name) ?? [])])),
+      [...componentsOf(deferred)].flatMap((name) => orders.flatMap((order) => [...(order.get(name) ?? [])])),
     );
     results.deferChanges((change) => {
       const name = stackComponentOf(change.address);
