@@ -47,7 +47,7 @@ async function timeTimeline() {
     const [list, timeline] = median(pairs, ([first, second]) => second / first);
     const figures = `state list -all ${list.toFixed(2)} s, the timeline ${timeline.toFixed(2)} s`;
     console.log(`${roots} roots: ${figures}, ratio ${(timeline / list).toFixed(2)}`);
-    if (timeline > list * mostTimesListing) process.exitCode = 1;
+    if (timeline > list * mostTimesListing) process.exitCode = 2;
   } finally {
     server.close();
   }
@@ -75,7 +75,7 @@ async function measureMemory() {
   for (const rest of ["-limit=1", "-limit=all", "-limit=all terraform_data.r0", "-limit=all output.build"]) {
     const { mib, cpuSeconds } = await run(`state history ${rest}`, cwd, {}, /^Read \d+ entr/m);
     console.log(`${versions} versions, ${rest}: ${mib.toFixed(0)} MiB, ${cpuSeconds.toFixed(1)} processor seconds`);
-    if (mib > mostMib) process.exitCode = 1;
+    if (mib > mostMib) process.exitCode = 2;
   }
 }
 

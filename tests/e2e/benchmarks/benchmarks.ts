@@ -51,6 +51,7 @@ const commands: readonly Benchmark[] = [
   },
   { script: "growth.mjs", options: "--scale 0 --usual-only", prints: /uses r0:terraform_data.link` \| \d/ },
   { script: "state-locks.mjs", options: "2 1", prints: /state locks -all [\d.]+ s, ratio \d/ },
+  { script: "state-history.mjs", options: "2 1 2", prints: /ratio \d.*output\.build: \d+ MiB/s },
   { script: "one-of-many.mjs", options: "1 2 1", prints: /-changed-since=HEAD` \| \d/ },
   {
     script: "live-view.mjs",
