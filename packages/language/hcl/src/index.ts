@@ -1,4 +1,5 @@
 export { blockRange, type NodesAtPosition, placeAt, touches } from "./analyze/place-at.js";
+export { declarationsIn } from "./analyze/secret-lines.js";
 export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticList,

@@ -39,7 +39,30 @@ function secretLines(text: string, filename: string, sources: ReadonlyMap<string
       variables.set(name, isSecret || variables.get(name) === true);
     }
   }
-  return assignedSecretLines(text, variables);
+  if (!isDeploymentFile(filename)) return assignedSecretLines(text, variables);
+  const texts = [...sources].flatMap(([other, source]) => (isDeploymentFile(other) ? textOf(source) : []));
+  addSecretLocals(texts, variables);
+  return deploymentSecretLines(text, variables);
+}
+
+function isDeploymentFile(filename: string): boolean {
+  return /\.tfdeploy\.(?:hcl|json)$/.test(filename);
+}
+
+function deploymentSecretLines(text: string, isSecret: ReadonlyMap<string, boolean>): readonly number[] {
+  const assigned = new Set(assignedSecretLines(text, isSecret));
+  return text.split("\n").flatMap((line, at) => (assigned.has(at + 1) || /\bsensitive\(/.test(line) ? at + 1 : []));
+}
+
+/** Add the local values that the secrets in a Stack's deployment files are made from. */
+function addSecretLocals(texts: readonly string[], isSecret: Map<string, boolean>): void {
+  const used = texts.flatMap((text) => {
+    const lines = text.split("\n");
+    return deploymentSecretLines(text, isSecret).flatMap((at) => lines[at - 1]?.match(/(?<=\blocal\.)[\w-]+/g) ?? []);
+  });
+  const added = used.filter((name) => isSecret.get(name) !== true);
+  for (const name of added) isSecret.set(name, true);
+  if (added.length > 0) addSecretLocals(texts, isSecret);
 }
 
 /** The lines of each call of `variable` that has a default and is sensitive or ephemeral. A call ends where its indentation does. */

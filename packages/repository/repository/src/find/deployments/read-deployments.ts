@@ -10,6 +10,7 @@ import {
   evaluate,
   isValidIdentifier,
   type Scope,
+  sourceLookup,
   staticList,
   traversalOf,
 } from "@landform/hcl";
@@ -19,6 +20,7 @@ import { isMapOrObject, isTrue } from "../literal-values.js";
 import type { ModuleScanner } from "../module-scanner.js";
 import { createScopeFactory, evaluateLocals } from "../roots-file.js";
 import { type DeploymentFiles, readDeploymentFiles } from "./deployment-files.js";
+import { unmarkedVariableErrors, withoutSecretValues } from "./secret-inputs.js";
 import { isServiceAddress, missingServiceInput, serviceValues } from "./service-inputs.js";
 
 /** A `deployment` block, which becomes an environment once the roots file gives it a backend. */
@@ -70,7 +72,8 @@ export function readDeployments(
     const detail = `The Terraform Stack ${name} has no deployment block, so no command runs there. Any states that it had are left as they are.`;
     diags.add({ severity: "warning", summary: "Root has no environments", detail });
   }
-  diags.addTo(sink);
+  const lookup = sourceLookup(files.sources);
+  for (const diagnostic of diags.items) sink.add(withoutSecretValues(diagnostic, lookup));
   return { deployments, filesRead: [...filesRead], sources: files.sources };
 }
 
@@ -103,7 +106,7 @@ function decodeDeployment(block: Block, stack: Stack, diags: DiagnosticSink): De
 function decodeInputs(
   argument: Attribute | undefined,
   root: string,
-  { scope, blocks }: Stack,
+  { scope, blocks, sources }: Stack,
   diags: DiagnosticSink,
 ): Pick<DeclaredDeployment, "inputs" | "serviceInputs" | "inputPlaces"> {
   const inputs = new Map<string, Value>();
@@ -129,6 +132,8 @@ function decodeInputs(
       diags.add(
         rootError("Invalid inputs of a deployment", `${JSON.stringify(variable)} cannot name a variable.`, range),
       );
+    if (marks.has("sensitive") || given.marks.has("sensitive"))
+      for (const error of unmarkedVariableErrors(variable, range, sources)) diags.add(error);
     if (isWhollyKnown(value)) {
       inputs.set(variable, value);
       inputPlaces.set(variable, range);
