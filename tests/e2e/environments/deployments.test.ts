@@ -153,6 +153,41 @@ describe("deployments", () => {
   });
 });
 
+describe("a secret among the inputs", () => {
+  const secret = 'variable "key" {\n  type      = string\n  sensitive = true\n}\n';
+  const withInput = (input, locals = "") => ({
+    ...stack("shop", `locals {\n  ${locals}\n}\n${deployment("a", "", `name = "a", ${input}`)}`),
+    "shop/key.tfcomponent.hcl": secret,
+  });
+
+  it.each([
+    { input: 'key = "k", text = sensitive("hush")', error: "Add sensitive = true to the variable" },
+    { input: "key = tonumber(local.a)", locals: 'a = "hush"', error: "Invalid function argument" },
+    { input: "key = local.a", locals: 'b = "hush${local.c}"\n  a = local.b', error: "Unsupported attribute" },
+    { input: 'key = "k"', locals: 'a = sensitive("hush") +', error: "Invalid expression" },
+  ])("is not shown: $input", async ({ input, locals, error }) => {
+    const box = repository(withInput(input, locals));
+    for (const line of ["plan -all", "-root=shop@a plan"]) {
+      const text = await box.fail(line);
+      expect(text).toContain(error);
+      expect(text).not.toContain("hush");
+    }
+  });
+
+  it("may be marked if its variable is sensitive", async () => {
+    expect((await applied(withInput('key = sensitive("hush")'))).made()).toEqual(["a"]);
+  });
+});
+
+it("moves -write puts no .tf file into a Stack", async () => {
+  const files = stack("shop", deployment("a"));
+  const box = await applied(files);
+  box.write({ "page/main.tf": files["page/main.tf"].replace('"page"', '"renamed"') });
+  for (const line of ["moves -all -write", "-root=shop@a moves -write"])
+    expect(await box.fail(line)).toContain("Not supported for a Terraform Stack");
+  expect(existsSync(path.join(box.directory, "shop/moved.tf"))).toBe(false);
+});
+
 describe("destroy = true", () => {
   it.each([
     ["-root=shop@dev apply -auto-approve"],

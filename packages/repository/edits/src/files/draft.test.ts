@@ -62,3 +62,10 @@ it("restores what it wrote if another file cannot be written", async () => {
   expect(await writeDraft(draft)).toMatchObject([{ detail: expect.stringContaining("No file was changed.") }]);
   expect(readFileSync(file, "utf8")).toBe("a = 1\n");
 });
+
+it("writes no .tf file into a Terraform Stack, which would stop being one", async () => {
+  const file = path.join(path.dirname(fileWith("", "main.tfcomponent.hcl")), "moved.tf");
+  const problems = await writeDraft(Draft.empty().append(file, "moved {\n}\n"));
+  expect(problems).toMatchObject([{ summary: "Not supported for a Terraform Stack" }]);
+  expect(existsSync(file)).toBe(false);
+});

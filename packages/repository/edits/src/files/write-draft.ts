@@ -1,4 +1,7 @@
-import { rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { isConfigurationFile } from "@landform/analysis";
+import { isStackDirectory } from "@landform/config";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { replaceFile } from "@landform/system";
 import { type Draft, isSameContent, readIfPresent } from "./draft.js";
@@ -15,6 +18,8 @@ export type ProvedDraft = Draft & { readonly [proved]: true };
  */
 export async function writeDraft(draft: ProvedDraft): Promise<readonly Diagnostic[]> {
   const files = draft.changes().map(({ path }) => path);
+  for (const file of files.filter((each) => isConfigurationFile(each)))
+    if (isStackDirectory(await readdir(dirname(file)).catch(() => []))) return [fileInStackError(file)];
   const written: string[] = [];
   let current = "";
   try {
@@ -41,6 +46,11 @@ async function restoreFiles(draft: Draft, files: readonly string[]): Promise<rea
     await (original === undefined ? rm(file) : replaceFile(file, original)).catch(() => left.push(file));
   }
   return left;
+}
+
+function fileInStackError(file: string): Diagnostic {
+  const detail = `${file} would turn its directory into an ordinary root module, so no file was written. Make this edit in the module of the component.`;
+  return { severity: "error", summary: "Not supported for a Terraform Stack", detail };
 }
 
 function fileChangedError(file: string): Diagnostic {

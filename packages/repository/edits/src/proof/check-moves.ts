@@ -15,6 +15,12 @@ const secretKey: Diagnostic = {
   detail: `An instance key comes from another root's secret, so the blocks are not written. Move those objects with "state mv".`,
 };
 
+const inStack: Diagnostic = {
+  severity: "error",
+  summary: "Not supported for a Terraform Stack",
+  detail: `A Stack has no place for moved blocks, so they are not written. Add them to the module of their component, without the leading module.NAME. Between components, use "state mv".`,
+};
+
 /**
  * Add the blocks found by `moves` to the root module's `moved.tf`, or to the `moved.tofu` that hides it, unless they could
  * break another environment. They depend on each other, so all or none are written. The result is the file's name.
@@ -26,6 +32,7 @@ export async function writeMovedBlocks(
   const { directory, env, sources } = first.project;
   const isHidden = [...sources.keys()].some((name) => path.relative(directory, name) === "moved.tofu");
   const file = path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
+  if (first.project.root.module.stackComponents) return { value: file, diagnostics: [inStack] };
   const text = movedBlocksText(blocks);
   if (hideKeys(text, first.project) !== text) return { value: file, diagnostics: [secretKey] };
   const run = { name: undefined, first };

@@ -263,8 +263,10 @@ function missingEnvironments<Run extends OwnRun>({ places }: Search<Run>, owners
     .map(({ first }) => {
       const directory = directoryOf(first);
       const name = withSlashes(path.relative(repositoryTop(directory), directory)) || ".";
+      const unknown = { name: "other environments", isUnexplained: true };
+      if (first.project.deployment) return { ...unknown, doubt: "edits cannot be checked in a Terraform Stack" };
       const doubt = `the search for roots does not find ${name}`;
-      return { name: "other environments", doubt, rootBlocks: [formatRootBlock(directory, {})], isUnexplained: true };
+      return { ...unknown, doubt, rootBlocks: [formatRootBlock(directory, {})] };
     });
 }
 
