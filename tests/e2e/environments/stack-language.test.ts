@@ -132,6 +132,7 @@ describe("the component files of a Terraform Stack", () => {
     expect((stdout + stderr).match(/^(?:Warning|Error): .*/gm)).toEqual([
       "Warning: Unused declaration (terraform_unused_declarations)",
     ]);
+    expect(JSON.stringify(await box.run(["-chdir=shop", "lint", "-recursive"]))).not.toContain("local.idle");
     const findsLocal = async (option: string) => JSON.stringify(await box.run(["lint", option])).includes("local.idle");
     expect([await findsLocal("-all"), await findsLocal("-recursive")]).toEqual([true, false]);
   });

@@ -35,11 +35,10 @@ export function findModules(search: ModuleSearch, diags: DiagnosticSink): FoundM
     const start = shortest(isDirectory ? given : path.dirname(given));
     const searched = [...walk(start, (name) => recursive && isDirectory && !excluded.includes(name), diags)];
     for (const { directory } of searched) onDirectory?.(directory);
-    // A Terraform Stack that is only found on the way may be one that HCP Terraform runs, with blocks that are refused here.
-    const isModuleFile = (directory: string, name: string): boolean =>
-      isConfigurationFile(name) || (directory === start && isComponentFile(name));
-    const found = searched.filter(({ directory, entries }) =>
-      entries.some((entry) => !entry.isDirectory() && isModuleFile(directory, entry.name)),
+    // A Terraform Stack that a search finds may be one that HCP Terraform runs, with blocks that are refused here.
+    const isModuleFile = (name: string): boolean => isConfigurationFile(name) || (!recursive && isComponentFile(name));
+    const found = searched.filter(({ entries }) =>
+      entries.some((entry) => !entry.isDirectory() && isModuleFile(entry.name)),
     );
     for (const { directory } of found) modules.add(withSlashes(directory));
     const ofTerragrunt = searched.flatMap(({ directory, entries }) =>
