@@ -312,6 +312,14 @@ describe("rounds", () => {
     expect(await run(chain, modules(2))).toEqual(["update a, update b", expect.stringContaining("create k2")]);
   });
 
+  it("does not defer an independent component", async () => {
+    const { run } = deployment();
+    const modules = (version) => ({ base: source(version), app: byValue, other: object("z", `value = ${version}`) });
+    await run(chain + component("other"), modules(1));
+    const [first] = await run(chain + component("other"), modules(2));
+    expect(first.split(", ").sort()).toEqual(["update a", "update z"]);
+  });
+
   it("defers the removal of an instance on which a deferred component has depended", async () => {
     const { run } = deployment();
     const modules = (version) => ({ base: source(version), app: byValue, old: object("o") });

@@ -35,7 +35,10 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
   for (let seen = 0; seen < results.deferred.length;) {
     addWaiting(waiting, results.deferred.slice(seen), round);
     seen = results.deferred.length;
-    results.deferChanges((change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round));
+    const isRelated = mayJoinDeferred(round.run);
+    results.deferChanges(
+      (change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round, isRelated(change)),
+    );
     deferUnverifiable(round.graph, round.run);
     deferStackComponents(round.run, { isNeeded: (change) => needed.has(blockOf(change)) });
   }
@@ -53,7 +56,8 @@ function addWaiting(waiting: Waiting, deferred: readonly DeferredChange[], round
   for (const { change, address } of deferred) waiting.ephemerals.add(ephemeralsSentBy(change, round), address);
 }
 
-function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round): boolean {
+/** `isRelated` is false in a component of a Stack that has no deferred change. */
+function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round, isRelated: boolean): boolean {
   const { results, context } = round.run;
   const { module, resource } = change.address;
   const { action } = change.change;
@@ -72,10 +76,8 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
   return (
     affectsUsers ||
     isDoubted ||
-    mayTakeName ||
-    mayProveNeedless(change) ||
+    (isRelated && (mayTakeName || mayProveNeedless(change) || round.inputsOf(block).changesInEveryPlan)) ||
     results.hasDeferred(module, dependenciesOf(name, round)) ||
-    round.inputsOf(block).changesInEveryPlan ||
     ephemeralsSentBy(change, round).some((use) => waiting.ephemerals.find(use) !== undefined)
   );
 }

@@ -5,7 +5,6 @@ import type { DeferredChange } from "@landform/plan";
 import { withChecksNeeded } from "../../graph/program-checks.js";
 import { isOfResource } from "../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../graph/vertex.js";
-import { configuredOrder, isStack, stackComponentOf } from "../../stack-components.js";
 import { childrenOf, childrenOfRenamed } from "./old-children.js";
 import { acts, blockOf, dependenciesOf, destructionOf, mayProveNeedless, type Round } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
@@ -20,7 +19,7 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
   const needed = new Set<string>();
   const destructions = round.run.results.changes.filter((change) => destructionOf(change, round) === "early");
   const sources = unknownSources(round);
-  let added = [...firstSources(sources, round), ...urgentReplacements(sources, round), ...upstreamInStack(round)];
+  let added = [...firstSources(sources, round), ...urgentReplacements(sources, round)];
   while (added.length > 0) {
     const upstream = reachable(
       graph,
@@ -35,15 +34,6 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
     added = [...childrenOf(destroyed, others, needed, round), ...childrenOfRenamed(made, others, round)].map(blockOf);
   }
   return needed;
-}
-
-/** The components of a Stack that come before a deferred one are finished in this round. */
-function upstreamInStack({ run: { context, results } }: Round): readonly string[] {
-  if (!isStack(context.config)) return [];
-  const order = configuredOrder(context.config);
-  const unfinished = new Set(results.deferred.map(({ change }) => stackComponentOf(change.address)));
-  const upstream = new Set([...unfinished].flatMap((name) => [...(order.get(name) ?? [])])).difference(unfinished);
-  return results.changes.filter((change) => upstream.has(stackComponentOf(change.address))).map(blockOf);
 }
 
 /** Leaves out the sources behind a replacement that may prove needless once another source has been applied. */
