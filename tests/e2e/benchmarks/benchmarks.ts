@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { haveMirror, providerMirror } from "../../interop/real-services.js";
+import { newerTerraform } from "../../newer-terraform.js";
 import { haveTerraform, haveTofu } from "../../support/sandbox.js";
 import { haveGitea } from "../../support/servers/gitea.mjs";
 import { isOnPath } from "../../support/servers/loopback.mjs";
@@ -19,6 +20,7 @@ export const isAvailable = {
   "network namespaces": spawnSync("unshare", ["--net", "ip", "link"]).status === 0,
   script: isOnPath("script"),
   terraform: haveTerraform,
+  "terraform 1.15": existsSync(newerTerraform),
   "terragrunt 1.0": existsSync(terragrunt),
   tflint: isOnPath("tflint"),
   "the provider mirror": haveMirror,
@@ -100,6 +102,13 @@ const tools: readonly Benchmark[] = [
     options: "--members=2 --large=2 --wave=1 --runs=1",
     needs: ["terraform", "GNU time"],
     prints: /a plain apply.*mebibytes: \d/s,
+  },
+  {
+    script: "terraform-stacks.mjs",
+    inputs: () => [providerMirror],
+    options: "1 1",
+    needs: ["terraform 1.15", "the provider mirror"],
+    prints: /tls, no changes: .* ratio \d/,
   },
   {
     script: "module-cache.mjs",

@@ -4,6 +4,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
+import { newerTerraform } from "../../newer-terraform.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 import { type Benchmark, isAvailable, terragrunt } from "./benchmarks.js";
 
@@ -30,7 +31,11 @@ export function runBenchmarks(benchmarks: readonly Benchmark[]): void {
 
 async function run(argv: readonly string[]) {
   const folders = [...(isAvailable["terragrunt 1.0"] ? [path.dirname(terragrunt)] : []), process.env.PATH];
-  const env = cleanEnvironment({ PATH: folders.join(path.delimiter), AWS_EC2_METADATA_DISABLED: "true" });
+  const env = cleanEnvironment({
+    PATH: folders.join(path.delimiter),
+    AWS_EC2_METADATA_DISABLED: "true",
+    LANDFORM_TERRAFORM_1_15: newerTerraform,
+  });
   const child = spawn(process.execPath, argv, { cwd: repository, env, stdio: ["ignore", "pipe", "pipe"] });
   onTestFinished(() => void child.kill());
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
