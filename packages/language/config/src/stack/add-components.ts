@@ -31,7 +31,7 @@ export function addComponents(
     const existing = draft.moduleCalls.get(call.name);
     const forEach: Expression = { kind: "literal", value: objectValue(new Map()), range: call.range };
     if (existing === undefined) draft.moduleCalls.set(call.name, { ...call, forEach });
-    else checkSameSource(call, existing, diags);
+    else for (const check of [checkSameSource, checkSameProviders]) check(call, existing, diags);
   }
   for (const { call } of [...components, ...removals]) {
     for (const { inParent } of call.providers ?? []) checkProviderRef(inParent, draft, diags);
@@ -68,6 +68,17 @@ function checkSameSource(call: ModuleCallBlock, existing: ModuleCallBlock, diags
   const detail = `The block at ${formatRange(existing.range)} has another source for component.${call.name}. landform uses one module for all instances of a component, so give both blocks the same source.`;
   const subject = call.source?.expression.range ?? call.range;
   diags.add({ severity: "error", summary: "Different sources for one component", detail, subject });
+}
+
+/** The call's providers delete a removed instance, and another one may be for another account. Their keys may differ. */
+function checkSameProviders(call: ModuleCallBlock, existing: ModuleCallBlock, diags: DiagnosticSink): void {
+  const passed = new Map(existing.providers?.map((each) => [formatLocalProviderConfig(each.inChild), each.inParent]));
+  for (const { inChild, inParent } of call.providers ?? []) {
+    const other = formatLocalProviderConfig(passed.get(formatLocalProviderConfig(inChild)) ?? inParent);
+    if (other === formatLocalProviderConfig(inParent)) continue;
+    const detail = `The block at ${formatRange(existing.range)} gives component.${call.name} provider.${other}. landform uses one provider block for all instances of a component, so name that one here, and give it for_each if they need different settings.`;
+    diags.add({ severity: "error", summary: "Different providers for one component", detail, subject: inParent.range });
+  }
 }
 
 function checkProviderRef(ref: ProviderRef, { providers }: ModuleDraft, diags: DiagnosticSink): void {

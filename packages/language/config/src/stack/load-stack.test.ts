@@ -131,6 +131,10 @@ ${component("a")}${component("b", rest)}${component("c")}`);
       want: "Provider blocks in components are not supported",
     },
     { text: component("a", "", "./pet"), want: "Missing required provider configuration" },
+    {
+      text: `${passing("provider.random.one")}\n${removed('component.a["x"]', 'providers = { random = provider.random.each["x"] }', "./pet")}`,
+      want: "Different providers for one component",
+    },
     { text: passing("provider.random.two"), want: "Reference to undeclared provider configuration" },
     { text: passing("provider.random.each"), want: "Invalid provider configuration reference" },
     { text: passing('provider.random.one["a"]'), want: "Invalid provider configuration reference" },
