@@ -47,6 +47,7 @@ export function rootsSettings(): readonly Member[] {
       value("on_demand", "Patterns such as dev-*, for the stages that -root=@NAME may create."),
       texts("compare_stages_with", "The environments whose states a stage reads, besides the one that it copies."),
       text("workspace", "Replaces the selected workspace."),
+      text("backend", "The type of backend for the states of a Terraform Stack."),
       value("backend_config", "An object of backend arguments."),
       texts("backend_files", "Files of backend arguments."),
       value("variables", "An object of values for variables."),
