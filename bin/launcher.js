@@ -19,6 +19,7 @@ const lazyModules = new Set([
   "dns",
   "http",
   "http2",
+  "https",
   "net",
   "os",
   "readline",

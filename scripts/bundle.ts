@@ -293,12 +293,14 @@ const otherBundles: Plugin = {
   },
 };
 
-/** For a default import, the bundler would copy every member of Node's module at each start. */
+const defaultImport = /^(import (?:https?|path|process|tls)(?:, \{(?: type \w+,?)+ \})? from ")node:/gm;
+
+/** For a default import, the bundler would copy every member of Node's module at each start. Those of `http` load `fetch`. */
 const plainDefaultImports: Plugin = {
   name: "plain-default-imports",
   transform: {
-    filter: { id: /\.ts$/, code: /^import (path|process|tls) from/m },
-    handler: (code) => ({ code: code.replace(/^(import (?:path|process|tls) from ")node:/gm, "$1whole:"), map: null }),
+    filter: { id: /\.ts$/, code: /^import (https?|path|process|tls)\b/m },
+    handler: (code) => ({ code: code.replace(defaultImport, "$1whole:"), map: null }),
   },
   resolveId: { filter: { id: /^whole:/ }, handler: (id) => id },
   load: { filter: { id: /^whole:/ }, handler: (id) => `export default require("${id.replace("whole:", "node:")}");` },
