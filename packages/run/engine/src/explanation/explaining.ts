@@ -2,7 +2,7 @@ import type { ModuleNode, ResourceConfig } from "@landform/config";
 import type { LifecycleRule, ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { ExpressionContext } from "../walk/relevance/reference-sources.js";
-import type { OriginInput } from "./find-origins.js";
+import type { OriginInput } from "./origin-trace.js";
 
 /** What explaining one change takes. */
 export interface Explaining extends OriginInput {

@@ -1,13 +1,10 @@
-import { isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, memoize } from "@landform/diagnostics";
 import {
   type BinaryExpression,
   type ConditionalExpression,
   type Expression,
   type ForExpression,
-  type FunctionCallExpression,
   type JsonExpression,
-  keywordOf,
   type ObjectItem,
   parseTemplate,
   type SplatExpression,
@@ -27,36 +24,13 @@ import {
   type SelectorStep,
   selectorId,
 } from "../evaluate/selector.js";
-import { guards, hasKey, isEmpty, mayOverride, testsForFile } from "./chosen-arguments.js";
-import { fileReadOf, readsFile } from "./data-files/file-reads.js";
+import { guards, testsForFile } from "./chosen-arguments.js";
 import { type Evaluation, guessed } from "./evaluation.js";
-import { type Evaluations, iterate, type Outcome, outcomeOf, sizeOf, split, truthOf } from "./evaluations.js";
-import { listIn, rearrangedParts } from "./rearranged-parts.js";
+import { type Evaluations, iterate, outcomeOf, sizeOf, split, truthOf } from "./evaluations.js";
 import { elementGiving, elementsIn, givingKey, loopOf, relevantIterations, stepIn } from "./relevant-iterations.js";
 import { after, choosing, isPartial, type Use, uncertainIf, useOf, withPrecedence } from "./use.js";
-
-export interface UseContext {
-  readonly evaluations: Evaluations;
-  readonly bindings: ReadonlyMap<string, Binding>;
-  /** How many times this expression may be traced, since those around it follow elements one by one. */
-  readonly repeats?: number;
-}
-
-/** Beyond this, elements are followed together, so that nested expressions cannot take exponential time. */
-const maxRepeats = 1000;
-
-/** The context in which to follow `count` parts one by one, besides the whole. Undefined if that would cost too much. */
-function forEachOf(count: number, context: UseContext): UseContext | undefined {
-  const repeats = (context.repeats ?? 1) * (count + 1);
-  return repeats > maxRepeats ? undefined : { ...context, repeats };
-}
-
-/** A variable of a `for` expression. */
-interface Binding {
-  /** What it selects when it is used as a key. */
-  readonly step: SelectorStep;
-  readonly uses: (selector: Selector, evaluations: Evaluations) => readonly Use[];
-}
+import { forEachOf, staticKey, type UseContext } from "./use-context.js";
+import { usesInCall } from "./uses-in-calls.js";
 
 /**
  * The references that contribute to a part of a value, on the path that the plan has evaluated. Where that is not known,
@@ -116,7 +90,11 @@ function findUses(expression: Expression, selector: Selector, context: UseContex
   }
 }
 
-function usesInAll(all: readonly (Expression | undefined)[], selector: Selector, context: UseContext): readonly Use[] {
+export function usesInAll(
+  all: readonly (Expression | undefined)[],
+  selector: Selector,
+  context: UseContext,
+): readonly Use[] {
   return all.flatMap((expression) => (expression === undefined ? [] : usesIn(expression, selector, context)));
 }
 
@@ -218,7 +196,12 @@ function usesInTraversal(
   );
 }
 
-function usesInIndex(collection: Expression, key: Expression, selector: Selector, context: UseContext): readonly Use[] {
+export function usesInIndex(
+  collection: Expression,
+  key: Expression,
+  selector: Selector,
+  context: UseContext,
+): readonly Use[] {
   const elements = keysIn(collection, key, context).flatMap(([step, inner]) =>
     usesIn(collection, [step, ...selector], inner),
   );
@@ -298,154 +281,4 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   // Which elements there are also counts, unless a use has covered that.
   const isCovered = [...followed.values()].some(([first]) => relevant.isIndependent || first === element);
   return isCovered ? found : [...follow([element, existence], narrow ?? outer), ...found];
-}
-
-function usesInCall(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
-  const { name, args, expandLast } = call;
-  const [first, second, third] = args;
-  if (name === "merge") return usesInMerge(call, selector, context);
-  if (expandLast || first === undefined) return usesInOpaque(call, selector, context);
-  if (readsFile(call)) return usesInRead(call, selector, context);
-  if (/^(?:yaml|json|csv)decode$/.test(name) && readsFile(first)) return usesInRead(first, selector, context, name);
-  switch (name) {
-    case "coalesce":
-    case "coalescelist":
-      return usesUpToFirst(args, selector, context, (outcome) =>
-        outcome === "error" ? undefined : !isEmpty(outcome, name),
-      ).flat();
-    case "try":
-      return usesUpToFirst(args, selector, context, (outcome) =>
-        outcome === "error" ? false : isWhollyKnown(outcome) || undefined,
-      ).flat();
-    case "tomap":
-      return usesInAll(args, selector, context);
-    case "concat":
-      return usesInConcat(args, selector, context);
-    case "element": {
-      const position = second ? positionOf(staticKey(second, context)) : anyKey;
-      const inList = uncertainIf(position === anyKey, usesIn(first, [position, ...selector], context));
-      return [...inList, ...choosing(usesInAll([second], [], context))];
-    }
-    case "one":
-      return usesIn(first, [anyKey, ...selector], context);
-    case "lookup": {
-      if (second === undefined) return [];
-      const [, evaluations] = split(context.evaluations, first, hasKey(staticKey(second, context)));
-      return [
-        ...withPrecedence({ isOverride: evaluations.length > 0 }, usesInIndex(first, second, selector, context)),
-        ...withPrecedence({ isFallback: true }, usesInAll([third], selector, { ...context, evaluations })),
-      ];
-    }
-    case "keys":
-    case "length":
-      return usesIn(first, [anyKey, existence], context);
-    default:
-      return usesInArguments(call, selector, context);
-  }
-}
-
-function usesInRead(
-  call: FunctionCallExpression,
-  selector: Selector,
-  context: UseContext,
-  decoder?: string,
-): readonly Use[] {
-  const reads = context.evaluations.map((scope) => ({ scope, read: fileReadOf(call, scope) }));
-  const files = reads.flatMap(({ scope, read }) =>
-    read ? uncertainIf(scope.isGuess, [{ read, selector, ...(decoder && { decoder }) }]) : [],
-  );
-  if (files.length < reads.length) return [...files, ...uncertainIf(true, usesInAll(call.args, [], context))];
-  const [path, ...others] = call.args;
-  return [
-    ...files,
-    ...uncertainIf(true, choosing(usesInAll([path], [], context))),
-    ...uncertainIf(isPartial(selector), usesInAll(others, [], context)),
-  ];
-}
-
-function usesInMerge(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
-  const { args, expandLast } = call;
-  const [step = anyKey] = selector;
-  if (!expandLast && keyOf(step) !== undefined)
-    return usesUpToFirst(args.toReversed(), selector, context, hasKey(step)).toReversed().flat();
-  const isList = (at: number): boolean => expandLast && at === args.length - 1;
-  const hasOverrides = context.evaluations.some((scope) => mayOverride(call, scope, step));
-  return args.flatMap((argument, at) => {
-    const uses = usesIn(argument, isList(at) && selector.length > 0 ? [anyKey, ...selector] : selector, context);
-    const isFallback = expandLast || at < args.length - 1;
-    return withPrecedence(
-      { isFallback, isOverride: expandLast || at > 0 },
-      uncertainIf(hasOverrides && isFallback, uses),
-    );
-  });
-}
-
-/** Which arguments give a part of the result is not known, unless there is only one, as in `toset(var.names)`. */
-function usesInOpaque(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
-  const uses = usesInAll(call.args, [], context);
-  if (!isPartial(selector) && call.name !== "slice") return uses;
-  const [only, other] = call.args;
-  const isSole = other === undefined && only?.kind === "traversal" && ["var", "local"].includes(only.traversal.root);
-  return isSole ? uses.map((use) => ({ doubt: "part", ...use })) : uncertainIf(true, uses);
-}
-
-function usesInArguments(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
-  const { name, args } = call;
-  const [scope, other] = context.evaluations;
-  const inner = forEachOf(1, context);
-  const argumentAt = (index: number): Outcome => {
-    const argument = args[index];
-    return argument && scope && other === undefined && inner ? outcomeOf(argument, scope) : "unknown";
-  };
-  const parts = rearrangedParts(name, argumentAt, selector);
-  if (parts === undefined) return usesInOpaque(call, selector, context);
-  const isShape = (part: Selector) => part.at(-1) === existence && selector.at(-1) !== existence;
-  const isWider = (part: Selector) =>
-    part[0] === anyKey && !isShape(part) && (selector[0] !== anyKey || name === "slice");
-  return args.flatMap((argument, at) =>
-    (parts[at] ?? []).flatMap((part) => uncertainIf(isWider(part), usesIn(argument, part, inner ?? context))),
-  );
-}
-
-/** The uses of each candidate up to the first that `isTaken`. An earlier one may have been the result before. */
-function usesUpToFirst(
-  candidates: readonly Expression[],
-  selector: Selector,
-  context: UseContext,
-  isTaken: (outcome: Value | "error") => boolean | undefined,
-): readonly (readonly Use[])[] {
-  let { evaluations } = context;
-  return candidates.map((candidate, at) => {
-    const uses = usesIn(candidate, selector, { ...context, evaluations });
-    [, evaluations] = split(evaluations, candidate, isTaken);
-    return withPrecedence({ isFallback: at > 0, isOverride: evaluations.length > 0 }, uses);
-  });
-}
-
-/** An element comes from one list, and the lists before it count only by their lengths. */
-function usesInConcat(
-  lists: readonly Expression[],
-  [step = anyKey, ...rest]: Selector,
-  context: UseContext,
-): readonly Use[] {
-  const [scope, other] = context.evaluations;
-  let index = typeof step === "number" && other === undefined ? step : undefined;
-  return lists.flatMap((list) => {
-    if (index !== undefined && index < 0) return [];
-    const length = index === undefined || scope === undefined ? undefined : listIn(outcomeOf(list, scope))?.length;
-    const position = index;
-    index = index === undefined || length === undefined ? undefined : index - length;
-    if (index === undefined || position === undefined)
-      return uncertainIf(step !== anyKey, usesIn(list, [anyKey, ...rest], context));
-    return usesIn(list, index < 0 ? [position, ...rest] : [anyKey, existence], context);
-  });
-}
-
-/** The key that `expression` gives in every evaluation. */
-function staticKey(expression: Expression, { evaluations, bindings }: UseContext): SelectorStep {
-  const bound = bindings.get(keywordOf(expression) ?? "")?.step;
-  if (bound !== undefined && bound !== anyKey) return bound;
-  const steps = evaluations.map((scope) => stepIn(expression, scope));
-  const [first = anyKey] = steps;
-  return steps.every((step) => step === first) ? first : anyKey;
 }

@@ -2,7 +2,7 @@ import { attributeOf, elementsOf, type Value, withoutMarksDeep } from "@landform
 import type { Block } from "@landform/hcl";
 import { leavesOf } from "@landform/plan";
 import { outcomeOf } from "./evaluations.js";
-import type { UseContext } from "./find-uses.js";
+import type { UseContext } from "./use-context.js";
 
 /** Among nested blocks of one type, the first whose arguments match none of the old elements in `before`. */
 export function firstNewBlock(

@@ -6,7 +6,8 @@ import { expressionsInBody, referencesIn } from "@landform/lang";
 import type { Origin, ReadObstacles } from "@landform/plan";
 import type { PlacedReference } from "../walk/relevance/reference-sources.js";
 import type { Explaining } from "./explaining.js";
-import { findOrigins, handlesSecret, originName } from "./find-origins.js";
+import { findOrigins, handlesSecret } from "./find-origins.js";
+import { originName } from "./origin-trace.js";
 
 /** The changes that a data source waits for: through its arguments, its `depends_on` and that of the enclosing modules. */
 export function pendingDependencies(explaining: Explaining): readonly Origin[] {

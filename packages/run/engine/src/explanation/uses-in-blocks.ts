@@ -4,9 +4,10 @@ import { type Block, type Body, type Expression, partialContentOf, traversalOf }
 import type { BlockSchema } from "@landform/schema";
 import { anyKey, existence, type Selector } from "../evaluate/selector.js";
 import { type Evaluations, iterate, outcomeOf, sizeOf } from "./evaluations.js";
-import { type UseContext, usesIn } from "./find-uses.js";
+import { usesIn } from "./find-uses.js";
 import { elementsIn } from "./relevant-iterations.js";
 import { type Use, uncertainIf } from "./use.js";
+import type { UseContext } from "./use-context.js";
 
 /** The names in a body that are of interest, as a tree. Nested blocks have no indexes in it. */
 export type Names = ReadonlyMap<string, Names>;
