@@ -1,25 +1,23 @@
 import path from "node:path";
-import { type Environment, isConfigurationFile, isVariablesFile, type UndeclaredRead } from "@landform/analysis";
+import { type Environment, isConfigurationFile, type UndeclaredRead } from "@landform/analysis";
 import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type SourceLookup } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
-import { ancestorsOf, isWithin, type ProcessEnvironment, withSlashes } from "@landform/system";
+import { isWithin, type ProcessEnvironment, withSlashes } from "@landform/system";
 import type { UnitReader } from "@landform/terragrunt";
 import { rangeWithCanonicalPath, undefinedOnError } from "../file-reader.js";
-import { type Directory, listDirectories } from "../find/list-directories.js";
-import { ModuleScanner } from "../find/module-scanner.js";
+import type { ModuleScanner } from "../find/module-scanner.js";
 import { RootNames } from "../find/resolve-names.js";
 import { readRootsFile } from "../find/roots-file.js";
 import type { Picture } from "../picture/picture.js";
 import type { RootSource, UnitOrigin } from "../root-source.js";
-import type { TemplatePlaces } from "../units/placed-units.js";
 import { createRemoteUseTest, type RemoteUseTest } from "../units/remote-units.js";
-import { unitFileNames } from "../units/unit-file.js";
 import type { UndeclaredReads } from "../uses/undeclared-reads.js";
 import { autoLoadedVariableFiles } from "./given-values.js";
 import { KeptFiles } from "./kept-files.js";
-import { Layout, nameIn } from "./layout.js";
-import { placeOfRun, type Run, type RunContext } from "./run.js";
+import type { Layout } from "./layout.js";
+import { LayoutCache } from "./layout-cache.js";
+import { placeOfRun, type Run } from "./run.js";
 
 export interface RepositoryOptions {
   /** The top of the repository: see `repositoryTop`. Everything below it is searched. */
@@ -59,27 +57,17 @@ export class Repository {
   readonly #top: string;
   readonly #options: RepositoryOptions;
   readonly #files: KeptFiles;
-  readonly #context: RunContext;
-  readonly #texts = new Map<string, Uint8Array>();
-  #scanner: ModuleScanner;
-  #directories: readonly Directory[] | undefined;
-  /** The run of each Terragrunt unit, by its configuration file. */
-  #units = new Map<string, Run>();
-  #layout: Promise<Layout> | undefined;
-  #settled: Layout | undefined;
-  readonly #places = new WeakMap<Layout, TemplatePlaces>();
-  readonly #environments = new Map<Run, Environment>();
+  readonly #cache: LayoutCache;
   #picture: Promise<Picture> | undefined;
   #undeclaredReads: Promise<UndeclaredReads> | undefined;
 
   constructor(options: RepositoryOptions) {
-    const { directory, env, spell = withSlashes } = options;
+    const { directory, spell = withSlashes } = options;
     this.#options = options;
     const files = new KeptFiles(spell);
     this.#top = path.resolve(directory);
     this.#files = files;
-    this.#scanner = new ModuleScanner(files);
-    this.#context = { files, env, encode: (text) => this.#encode(text) };
+    this.#cache = new LayoutCache(this.#top, files, options);
     this.files = {
       ...nodeConfigFiles,
       list: async (listed) =>
@@ -92,7 +80,7 @@ export class Repository {
 
   /** The environments in which a module runs: its own if it is a root, and those of the roots that call it. */
   async environmentsOf(moduleDirectory: string): Promise<readonly Environment[]> {
-    return this.#describe((await this.#currentLayout()).runsUsingModule(path.resolve(moduleDirectory)));
+    return this.#cache.environmentsOf((await this.#cache.layout()).runsUsingModule(path.resolve(moduleDirectory)));
   }
 
   /**
@@ -100,11 +88,11 @@ export class Repository {
    * costs less than `environmentsOf`, which reads the calls of all modules.
    */
   async ownEnvironmentsOf(moduleDirectory: string): Promise<readonly Environment[]> {
-    return this.#describe((await this.#currentLayout()).runsOfRootModule(path.resolve(moduleDirectory)));
+    return this.#cache.environmentsOf((await this.#cache.layout()).runsOfRootModule(path.resolve(moduleDirectory)));
   }
 
   async environments(): Promise<readonly Environment[]> {
-    return this.#describe((await this.#currentLayout()).allRuns());
+    return this.#cache.environmentsOf((await this.#cache.layout()).allRuns());
   }
 
   /**
@@ -112,9 +100,11 @@ export class Repository {
    * An app of the CDK for Terraform is a further root there, of which nothing is known.
    */
   picture(): Promise<Picture> {
-    this.#picture ??= this.#currentLayout().then((layout) =>
-      this.#createPicture(layout, [...layout.allRuns(), ...layout.runsOfStacks()], { nameOf: ({ name }) => name }),
-    );
+    this.#picture ??= this.#cache
+      .layout()
+      .then((layout) =>
+        this.#createPicture(layout, [...layout.allRuns(), ...layout.runsOfStacks()], { nameOf: ({ name }) => name }),
+      );
     return this.#picture;
   }
 
@@ -124,7 +114,7 @@ export class Repository {
    */
   async rootsOfAll(start: string, except?: string): Promise<readonly RootSource[]> {
     const { sourcesOfRuns } = await import("./run-sources.js");
-    const layout = await this.#currentLayout();
+    const layout = await this.#cache.layout();
     const runs = layout.runsOfAll(layout.scopeOf(this.#top));
     const kept = except === undefined ? runs : runs.filter((run) => !isWithin(placeOfRun(run), except));
     return sourcesOfRuns(kept, this.#sourceContext(layout, start));
@@ -136,9 +126,9 @@ export class Repository {
    */
   async pictureOfRoots(options: { including?: string } & Pick<UnitOrigin, "fetchedSource"> = {}): Promise<Picture> {
     const { including, fetchedSource } = options;
-    const layout = await this.#currentLayout();
+    const layout = await this.#cache.layout();
     const runs = layout.allScopes().flatMap((scope) => layout.runsOfAll(scope));
-    const directoriesOf = (run: Run) => [placeOfRun(run), run.module, ...this.#scanner.modulesOf(run.module)];
+    const directoriesOf = (run: Run) => [placeOfRun(run), run.module, ...this.scanner.modulesOf(run.module)];
     const isMissing = including !== undefined && !runs.some((run) => directoriesOf(run).includes(including));
     const further = isMissing ? layout.runsOfRootModule(including).slice(-1) : [];
     return this.#createPicture(layout, [...runs, ...further], { fetchedSource });
@@ -150,8 +140,8 @@ export class Repository {
    */
   async undeclaredReadsIn(moduleDirectory: string): Promise<readonly UndeclaredRead[]> {
     const directory = path.resolve(moduleDirectory);
-    const layout = await this.#currentLayout();
-    const scanner = this.#scanner;
+    const layout = await this.#cache.layout();
+    const scanner = this.scanner;
     const readsOtherRoots = ({ origin, module }: Run): boolean =>
       (origin.kind === "unit" && origin.draft.dependencies.length > 0) ||
       [module, ...scanner.modulesOf(module)].some((each) => scanner.scan(each).outline().stateReaders.length > 0);
@@ -171,7 +161,7 @@ export class Repository {
   /** The errors of all roots files. The other methods go on without what such a file says. */
   async rootsFileErrors(): Promise<{ readonly errors: readonly Diagnostic[]; readonly sources: SourceLookup }> {
     const diags = new DiagnosticList();
-    const sources = (await this.#currentLayout())
+    const sources = (await this.#cache.layout())
       .allScopes()
       .flatMap(({ directory }) => [
         ...readRootsFile(path.relative(".", directory.path) || ".", diags, this.#files).sources,
@@ -184,11 +174,11 @@ export class Repository {
 
   /** An error for each `root` block that matches no root, as after a rename. The renamed root would run without its settings. */
   async unmatchedBlockErrors(): Promise<readonly Diagnostic[]> {
-    const layout = await this.#currentLayout();
+    const layout = await this.#cache.layout();
     const { directory, roots, paths } = layout.scopeOf(this.#top);
     // The stacks of an app are not known until it has run.
     if (layout.appDirectories().includes(directory.path)) return [];
-    const units = Array.from(this.#units.values(), (run) => directory.nameOf(placeOfRun(run)));
+    const units = this.#cache.unitRuns.map((run) => directory.nameOf(placeOfRun(run)));
     const diags = new DiagnosticList();
     new RootNames(roots, [...paths, ...units]).checkLabels(directory.file.blocks, diags);
     return diags.items;
@@ -196,7 +186,7 @@ export class Repository {
 
   /** The scanner that has read the modules, for a `Picture` of `rootsOfAll`. */
   get scanner(): ModuleScanner {
-    return this.#scanner;
+    return this.#cache.scanner;
   }
 
   /**
@@ -204,7 +194,7 @@ export class Repository {
    * so the files that functions and programs read are only in the `picture`.
    */
   async readersOf(file: string): Promise<readonly Environment[]> {
-    const layout = await this.#currentLayout();
+    const layout = await this.#cache.layout();
     const target = path.resolve(file);
     const directories = isConfigurationFile(target) ? layout.directoriesWithFile(target) : [];
     const users = new Set(directories.flatMap((each) => layout.runsUsingModule(each)));
@@ -214,22 +204,22 @@ export class Repository {
       run.filesRead.includes(target) ||
       directories.includes(run.directory) ||
       (isAutomatic && [run.module, run.directory].includes(path.dirname(target)));
-    return this.#describe(layout.allRuns().filter(isReader));
+    return this.#cache.environmentsOf(layout.allRuns().filter(isReader));
   }
 
   /** Tests whether a unit with a remote source may use a local value. It is valid until a file changes. */
   async remoteUseTest(): Promise<RemoteUseTest> {
-    await this.#currentLayout();
-    const drafts = [...this.#units.values()].flatMap(({ origin }) => (origin.kind === "unit" ? origin.draft : []));
+    await this.#cache.layout();
+    const drafts = this.#cache.unitRuns.flatMap(({ origin }) => (origin.kind === "unit" ? origin.draft : []));
     return createRemoteUseTest(drafts, this.#files);
   }
 
   /** Whether a unit copies this directory's configuration files into another module. */
   async isAddedToUnits(directory: string): Promise<boolean> {
-    await this.#currentLayout();
+    await this.#cache.layout();
     const wanted = path.resolve(directory);
     const isInside = (file: string): boolean => isConfigurationFile(file) && path.dirname(file) === wanted;
-    return [...this.#units.values()].some(
+    return this.#cache.unitRuns.some(
       (run) => run.module !== wanted && (run.directory === wanted || run.filesRead.some(isInside)),
     );
   }
@@ -241,8 +231,8 @@ export class Repository {
   async checkTerragruntFile(file: string, { hidesEnvironment = false } = {}): Promise<readonly Diagnostic[]> {
     const { createUnitReaderForPlan } = await import("./unit-runs.js");
     const { TemplatePlaces } = await import("../units/placed-units.js");
-    const reader = createUnitReaderForPlan(this.#files, this.#context.env, { hidesEnvironment });
-    const places = this.#places.get(await this.#currentLayout()) ?? (await TemplatePlaces.find([], reader));
+    const reader = createUnitReaderForPlan(this.#files, this.#options.env, { hidesEnvironment });
+    const places = this.#cache.templatePlacesOf(await this.#cache.layout()) ?? (await TemplatePlaces.find([], reader));
     const problems = await places.check(path.resolve(file), reader, this.#top);
     return problems.map(({ subject, context, ...problem }) => ({
       ...problem,
@@ -252,7 +242,7 @@ export class Repository {
 
   /** The variable files that no environment reads, such as those for `-backend-config`. */
   async untiedVariableFiles(): Promise<readonly string[]> {
-    return (await this.#currentLayout()).unusedVariableFiles().map(this.#files.spell);
+    return (await this.#cache.layout()).unusedVariableFiles().map(this.#files.spell);
   }
 
   /** Whether a file is shared through a symbolic link. Valid only after environments have been listed. */
@@ -268,13 +258,9 @@ export class Repository {
 
   /** Report that a file or a directory has been changed, created or deleted. */
   invalidate(file: string): void {
-    const changed = path.resolve(file);
     this.#picture = undefined;
     this.#undeclaredReads = undefined;
-    const relisted = ancestorsOf(changed).filter((directory) => this.#files.listAgain(directory));
-    const paths = this.#files.forget(changed);
-    if (relisted.length > 0) this.#resetCaches();
-    else for (const each of paths) this.#dropReadersOf(each);
+    this.#cache.invalidate(path.resolve(file));
   }
 
   /** Invalidate what has changed on disk, at the cost of one `stat` for each path. Returns whether anything has. */
@@ -296,118 +282,11 @@ export class Repository {
     const context = { ...this.#sourceContext(layout, this.#top), fetchedSource };
     const sources = await sourcesOfRuns(runs, context, nameOf);
     const apps = layout.appDirectories().map((directory) => sourceOfApp(directory, context));
-    return new Picture([...sources, ...apps], { scanner: this.#scanner });
+    return new Picture([...sources, ...apps], { scanner: this.scanner });
   }
 
   #sourceContext(layout: Layout, start: string) {
     const runsPrograms = this.#options.evaluator === "full";
-    return { layout, scanner: this.#scanner, files: this.files, env: this.#context.env, start, runsPrograms };
-  }
-
-  #resetCaches(): void {
-    this.#scanner = new ModuleScanner(this.#files);
-    this.#directories = undefined;
-    this.#units = new Map();
-    this.#texts.clear();
-    this.#dropLayout();
-  }
-
-  #dropLayout(): void {
-    this.#layout = undefined;
-    this.#settled = undefined;
-    this.#environments.clear();
-  }
-
-  #dropReadersOf(file: string): void {
-    const directory = path.dirname(file);
-    const hasNewOutline = isConfigurationFile(file) && !this.#scanner.scan(directory).isCurrent();
-    if (hasNewOutline) this.#scanner.forget(directory);
-    const count = this.#units.size;
-    this.#units = new Map([...this.#units].filter(([, run]) => !run.filesRead.includes(file)));
-    const isDescription = this.#units.size < count || (this.#settled?.filesRead.has(file) ?? true);
-    if (hasNewOutline || isDescription || isVariablesFile(file)) this.#dropLayout();
-    for (const run of this.#environments.keys()) {
-      const isCopied = run.directory === directory && run.module !== directory;
-      if (isCopied || run.filesRead.includes(file)) this.#environments.delete(run);
-    }
-  }
-
-  /** The repository's layout. It is loaded again if a file changes during the load. */
-  async #currentLayout(): Promise<Layout> {
-    for (;;) {
-      this.#layout ??= this.#load();
-      const loading = this.#layout;
-      const layout = await loading;
-      if (loading !== this.#layout) continue;
-      this.#settled = layout;
-      return layout;
-    }
-  }
-
-  async #load(): Promise<Layout> {
-    const exclusions = { exclude: [], searchesHidden: this.#options.searchesHidden === true };
-    this.#directories ??= listDirectories(this.#top, exclusions, new DiagnosticList(), this.#files);
-    const directories = this.#directories;
-    const scanner = this.#scanner;
-    const unitFiles = directories.flatMap(({ name, entries }) => {
-      const found = unitFileNames.find((each) => entries.includes(each));
-      return found === undefined ? [] : path.join(this.#top, name, found);
-    });
-    const stackFiles = directories.flatMap(({ name, entries }) =>
-      entries.includes("terragrunt.stack.hcl") ? path.join(this.#top, name, "terragrunt.stack.hcl") : [],
-    );
-    const { runs, places } = await this.#readUnits(unitFiles, stackFiles);
-    const layout = new Layout(this.#top, directories, runs, scanner, this.#options);
-    if (places) this.#places.set(layout, places);
-    for (const file of places?.filesRead ?? []) layout.filesRead.add(file);
-    for (const file of layout.filesRead) this.#files.watch(file);
-    return layout;
-  }
-
-  /**
-   * Read the Terragrunt units. A file that another one includes is not a unit, and a template gives one run for each
-   * copy.
-   */
-  async #readUnits(unitFiles: readonly string[], stackFiles: readonly string[]) {
-    if (unitFiles.length + stackFiles.length === 0) return { runs: [] };
-    const units = this.#units;
-    const { createUnitReaderForPlan, createRunForUnit } = await import("./unit-runs.js");
-    const { TemplatePlaces } = await import("../units/placed-units.js");
-    const reader = this.#options.unitReader ?? createUnitReaderForPlan(this.#files, this.#context.env);
-    const places = await TemplatePlaces.find(stackFiles, reader);
-    const included = new Set<string>();
-    for (const file of unitFiles)
-      for (const each of await reader.includedBy(file, { isOffline: true })) included.add(each);
-    const readings = unitFiles
-      .filter((file) => !included.has(file) && !places.isCopy(file))
-      .flatMap((file) => places.placementsOf(file, reader));
-    const runs: Run[] = [];
-    for (const { file, placement } of readings) {
-      const name = nameIn(this.#top, path.dirname(file));
-      const run = units.get(file) ?? createRunForUnit(name, await reader.draft(file, placement), placement);
-      if (!units.has(file)) for (const each of run.filesRead) this.#files.watch(each);
-      units.set(file, run);
-      runs.push(run);
-    }
-    // Forget the runs of templates that a stack file no longer copies.
-    const current = new Set(runs);
-    for (const [file, run] of units) if (!current.has(run)) units.delete(file);
-    return { runs, places };
-  }
-
-  #describe(runs: readonly Run[]): readonly Environment[] {
-    return runs.map((run) => this.#environmentOf(run));
-  }
-
-  #environmentOf(run: Run): Environment {
-    const environment = this.#environments.get(run) ?? run.describe(this.#context);
-    this.#environments.set(run, environment);
-    return environment;
-  }
-
-  #encode(text: string): Uint8Array {
-    const bytes = this.#texts.get(text) ?? new TextEncoder().encode(text);
-    this.#texts.set(text, bytes);
-    return bytes;
+    return { layout, scanner: this.scanner, files: this.files, env: this.#options.env, start, runsPrograms };
   }
 }
