@@ -1,5 +1,5 @@
 import { type Diagnostic, hasErrors, traced, type WithDiagnostics } from "@landform/diagnostics";
-import type { Encryption, JournalCipher } from "@landform/encryption";
+import type { JournalCipher } from "@landform/encryption";
 import {
   type ApplyJournal,
   type OpenOperation,
@@ -13,41 +13,32 @@ import {
   type StoreResult,
 } from "@landform/state";
 import { isReadOnlyMode, readOnlyRefusal } from "@landform/system";
-import { withoutCreatingWorkspace } from "../backend/missing-workspace.js";
 import { readMarksInto } from "../marks/keep-marks.js";
 import type { Project } from "../project.js";
 import { tryDeletion } from "./batch-writer.js";
+import { checkStateDialect } from "./check-state-dialect.js";
 import { keepErroredState, type SavedState } from "./errored-state.js";
 import { journalFiles } from "./find-journal.js";
 import { HeldLock, lockLost } from "./held-lock.js";
-import { ignoredTofuFiles, isStateOfOpenTofu } from "./ignored-tofu-files.js";
 import { unreadJournal } from "./interrupted-run.js";
 import { batchesIn, listBatches } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
 import { findLastReadable, type LastReadable, withRestoreAdvice } from "./last-readable.js";
 import { localHistory } from "./local-history.js";
 import { marksFile } from "./marks-store.js";
-import { type OpenedStore, openStore, usableEncryption } from "./open-store.js";
 import type { RecoveredState, Recovery } from "./recover-state.js";
-import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
+import type { Notify } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
 import { saveWithMarks } from "./save-with-marks.js";
-import { SessionCopies, withoutImpliedBackup } from "./session-copies.js";
+import { SessionCopies } from "./session-copies.js";
 import { type MarkedFile, SessionMarks } from "./session-marks.js";
+import { openSessionParts, type SessionParts } from "./session-parts.js";
 import { SessionRecovery } from "./session-recovery.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
-import { mayWrite, readOnlyOptions, type StateOptions } from "./state-options.js";
+import { readOnlyOptions, type StateOptions } from "./state-options.js";
 import type { UnknownCreate } from "./unknown-creates.js";
-import { countObjects, findWriter, jobOfLock, noteOf, type Writer, withNotes } from "./writer.js";
-
-interface SessionParts extends OpenedStore {
-  readonly project: Project;
-  readonly options: StateOptions;
-  readonly settings: RecoverySettings;
-  readonly encryption: Encryption;
-  readonly writer: Writer | undefined;
-}
+import { countObjects, jobOfLock, noteOf, type Writer, withNotes } from "./writer.js";
 
 export interface ExpectedWork {
   /** A provider will be asked to create, update or delete an object, which needs a journal. */
@@ -122,18 +113,10 @@ export class StateSession {
   }
 
   static async #open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
-    const { value: settings, diagnostics: invalid } = await recoverySettings(project);
-    if (invalid.length > 0) return { value: undefined, diagnostics: invalid };
-    const encryption = await usableEncryption(project, options.lock !== undefined);
-    if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
     const notices: Diagnostic[] = [];
-    const storeOptions = settings.stateCopies === "off" ? withoutImpliedBackup(options) : options;
-    // An empty state that creates the workspace would hide that its state is missing.
-    const owner = options.acceptsDamage === true ? withoutCreatingWorkspace(project) : project;
-    const opened = await openStore({ ...owner, onNotice: notifier(options, notices) }, storeOptions);
+    const opened = await openSessionParts(project, options, notifier(options, notices));
     if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
-    const writer = await findWriter(project, opened.value.store, options.intent);
-    const parts = { project, options, settings, encryption: encryption.value, writer, ...opened.value };
+    const { parts, encryptionWarnings } = opened.value;
     const session = new StateSession(parts, notices);
     const opening = [...opened.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
     if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
@@ -151,7 +134,7 @@ export class StateSession {
     session.#unusable = readProblems.filter(({ extra }) => extra?.kind === "unusableJournal");
     return {
       value: session,
-      diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
+      diagnostics: [...encryptionWarnings, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
     };
   }
 
@@ -370,20 +353,11 @@ export class StateSession {
   /** Read the snapshot, and recover interrupted runs if this session may write or only plans. */
   async #read(): Promise<readonly Diagnostic[]> {
     const { manager } = this;
-    const { project, options } = this.#parts;
+    const { options } = this.#parts;
     const { problems, listed } = await (this.#earlyRead ?? this.#recovery.refreshAndList());
     if (hasErrors(problems)) return problems;
-    // An encrypted state does not show its release, so it has no say.
-    if (project.dialect.unconfirmed && manager.stored && this.#parts.encryption.state === undefined) {
-      const { confirmDialect } = await import("../dialect-choice/confirm-dialect.js");
-      const mismatch = await confirmDialect(project, manager.stored);
-      if (mismatch.length > 0) return mismatch;
-    }
-    // Any write is refused, not only an apply: it would leave a state that looks like Terraform's.
-    if (project.dialect.linkedTool !== undefined && (mayWrite(options) || options.onlyPlans === true)) {
-      const ignored = ignoredTofuFiles(project, manager.stored?.terraformVersion);
-      if (ignored !== undefined && isStateOfOpenTofu(manager, project.dialect)) return [ignored];
-    }
+    const mismatch = await checkStateDialect(this.#parts, manager);
+    if (mismatch.length > 0) return mismatch;
     await this.copies.noteExisting(listed);
     if (options.acceptsDamage === true && !manager.exists)
       this.#lastReadable = await findLastReadable(this.history, manager);
