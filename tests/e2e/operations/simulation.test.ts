@@ -35,7 +35,7 @@ const seeds = {
   "a destroyed object would wait for an unrelated decision": 10_005,
   "a creation would wait for every deletion in a first round": 10_023,
   "a namesake is deleted in another scope": 10_069,
-  "a destroyed object needs decisions that are tied": 50_233,
+  "a destroyed object needs decisions that are linked": 50_233,
   "a child is lost, as in Terraform, and must be named": 10_082,
   "an object would be replaced early with one that is not its parent": 80_414,
   "a creation takes the name of another type's undecided object": 90_078,
@@ -45,7 +45,7 @@ const seeds = {
 /** Histories that end worse than Terraform's, so that landform must name the object and the cure. */
 const namedSeeds = {
   "a parent takes its grants with it in a second apply": 4643,
-  "the cloud ignores an update that stands in for a replacement": 10_026,
+  "the cloud ignores an update that substitutes for a replacement": 10_026,
   "such an update fails": 10_053,
   "a user of the same password is replaced through its parent's suffix, and an update is ignored": 81_736,
 };

@@ -37,7 +37,7 @@ export function findDelays(ours, control, slow, graphs = []) {
   const isHarm = (flaw) => flaw.kind !== "ignored" && !hasOwner(flawsOf(ours), flaw);
   if (here < 0 || there < 0 || flawsOf(control).some(isHarm)) return [];
   const created = control.calls.slice(0, there).filter(({ operation, error }) => operation === "create" && !error);
-  // A stand-in frees a unique value later than the control's destruction does, so that write is not unrelated.
+  // A substitute update frees a unique value later than the control's destruction does, so that write is not unrelated.
   const held = ours.before.find(({ owner }) => owner === slow.owner)?.priority ?? undefined;
   const takers = ours.calls.slice(here + 1).filter(({ object }) => held !== undefined && object?.priority === held);
   const needsValue = (creation) =>

@@ -10,11 +10,11 @@ import { applyScheduled } from "../additions/conditional/apply-conditional.js";
 import { connectConditional, hasConditionalChanges } from "../additions/conditional/connect-conditional.js";
 import { Schedule } from "../additions/conditional/schedule.js";
 import { sparedByOutputs } from "../additions/conditional/spared-by-outputs.js";
-import { checkStandIns } from "../additions/conditional/stand-ins.js";
+import { checkSubstituteUpdates } from "../additions/conditional/substitute-updates.js";
 import { settleDoubtedObjects, withDoubtsChecked } from "../additions/doubted-objects/doubted-objects.js";
 import { prepareLostObjectsCheck } from "../additions/lost-objects/check-lost-objects.js";
 import { reportLostObjects } from "../additions/lost-objects/report-lost-objects.js";
-import { connectHeirs } from "../additions/name-waits/connect-heirs.js";
+import { connectNameReusers } from "../additions/name-waits/connect-name-reusers.js";
 import { walkWithRetry } from "../additions/retry/retry-deletions.js";
 import type { RolloutApply, WaveHost } from "../additions/rollouts/apply-rollouts.js";
 import { checkSurvivors, withSuspectsRead } from "../additions/shared-objects/check-survivors.js";
@@ -50,7 +50,7 @@ export async function loadConfirmation(plan: Plan): Promise<typeof prepareConfir
 export function addedOrders({ exact, mayFollowRound, rollouts }: Plan): OrderingSteps {
   // After a round, and between waves, the waits restore an order that one walk would have had.
   const waitsForNames = exact !== true || mayFollowRound === true || rollouts !== undefined;
-  return { connectConditional, ...(waitsForNames && { connectHeirs }) };
+  return { connectConditional, ...(waitsForNames && { connectNameReusers }) };
 }
 
 /**
@@ -122,7 +122,7 @@ export function createApplyAdditions(
       try {
         const [lost = []] = await Promise.all([
           checkLostObjects?.(closing, diags.hasErrors),
-          checkStandIns(schedule?.standIns ?? [], configVertices, closing, run, diags),
+          checkSubstituteUpdates(schedule?.substituteUpdates ?? [], configVertices, closing, run, diags),
         ]);
         diags.addAll(reportLostObjects(lost, run, diags.hasErrors));
       } finally {

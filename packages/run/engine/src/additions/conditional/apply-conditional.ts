@@ -14,7 +14,7 @@ import type { InPlacePlan } from "./plan-in-place.js";
 import { isPostponed } from "./postponed-destructions.js";
 import { withSecondAttempt } from "./retry-successor.js";
 import type { Schedule } from "./schedule.js";
-import { withReplaceAdvice } from "./stand-ins.js";
+import { withReplaceAdvice } from "./substitute-updates.js";
 
 const skipped: Findings = { ...nothingFound, isSkipped: true };
 
@@ -38,15 +38,16 @@ async function takeStep(vertex: Vertex, schedule: Schedule, run: ApplyRun): Prom
   if (isChange(vertex) && !(await mayStart(vertex, schedule, run))) return skipped;
   const attempt = async () => run.providerFunctions.settle(() => schedule.execute(vertex));
   const findings = await withSecondAttempt(vertex, attempt, schedule, run);
-  const rivals = schedule.overtaken.get(vertex) ?? [];
+  const possibleBlockers = schedule.overtaken.get(vertex) ?? [];
   // A creation shares many values with its siblings, so only the new values of an update point to a collision.
-  const mayHaveCollided = vertex.kind === "apply" && vertex.change.change.action === "update" && rivals.length > 0;
-  return mayHaveCollided ? withReplaceAdvice(findings, rivals, "overtaken", run) : findings;
+  const mayHaveCollided =
+    vertex.kind === "apply" && vertex.change.change.action === "update" && possibleBlockers.length > 0;
+  return mayHaveCollided ? withReplaceAdvice(findings, possibleBlockers, "overtaken", run) : findings;
 }
 
 /** Keep or update the object if it can stay, and otherwise do as planned. */
 async function applyConditional(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
-  if (!(await schedule.waitForPartners(vertex))) return skipped;
+  if (!(await schedule.waitForJointDecision(vertex))) return skipped;
   const diags = new DiagnosticList();
   const effects: Effect[] = [];
   const verdict = await decide(vertex, schedule.decisions, run, effects, diags);
@@ -72,10 +73,11 @@ async function keep(vertex: ApplyVertex, decided: InPlacePlan, schedule: Schedul
     change: { ...change, change: { ...change.change, action: "update" } },
   };
   const findings = await applyInstance(update, run, decided);
-  const standsIn = action !== "no-op";
+  const isSubstituteUpdate = action !== "no-op";
   if (hasErrors(findings.diagnostics))
-    return standsIn ? withReplaceAdvice(findings, [change], "standIn", run) : findings;
-  if (standsIn) schedule.standIns.push({ ...update, change: { ...change, change: decided.plan.change } });
+    return isSubstituteUpdate ? withReplaceAdvice(findings, [change], "substituteUpdate", run) : findings;
+  if (isSubstituteUpdate)
+    schedule.substituteUpdates.push({ ...update, change: { ...change, change: decided.plan.change } });
   // The update stands in for the destruction: it may free a value that a later step takes.
   schedule.postponed.decide(change, "keep");
   return findings;
@@ -113,21 +115,25 @@ async function mayStart(vertex: Vertex, schedule: Schedule, run: ApplyRun): Prom
 
 function mayUpdate(vertex: ApplyVertex, values: Value, schedule: Schedule): Promise<boolean> {
   const { change } = vertex;
-  const { obstacles } = schedule.decisions;
-  const inTheWay = obstacles.ofUpdate(change, values);
+  const { blockingObjects } = schedule.decisions;
+  const inTheWay = blockingObjects.ofUpdate(change, values);
   const isNeeded = schedule.isAwaited(vertex) || change.condition !== undefined;
-  const rivals = [...inTheWay, ...obstacles.rivalsOf(change, values)];
-  return schedule.waitForRivals(vertex, rivals, isNeeded ? () => inTheWay : undefined);
+  const possibleBlockers = [...inTheWay, ...blockingObjects.possibleBlockersOf(change, values)];
+  return schedule.waitForPossibleBlockers(vertex, possibleBlockers, isNeeded ? () => inTheWay : undefined);
 }
 
 async function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
   if (schedule.postponed.isClear(vertex) || !schedule.mayOvertake(vertex)) return schedule.waitForTurn(vertex);
   const { change } = vertex;
-  const { obstacles } = schedule.decisions;
+  const { blockingObjects } = schedule.decisions;
   const values = await finalValues(vertex, run);
-  const inTheWay = () => [change, ...obstacles.ofCreation(change, values)];
-  const rivals = [change, ...obstacles.rivalsOf(change, values), ...obstacles.rivalsOfOtherTypes(change, values)];
-  return schedule.waitForRivals(vertex, rivals, schedule.isAwaited(vertex) ? inTheWay : undefined);
+  const inTheWay = () => [change, ...blockingObjects.ofCreation(change, values)];
+  const possibleBlockers = [
+    change,
+    ...blockingObjects.possibleBlockersOf(change, values),
+    ...blockingObjects.possibleBlockersOfOtherTypes(change, values),
+  ];
+  return schedule.waitForPossibleBlockers(vertex, possibleBlockers, schedule.isAwaited(vertex) ? inTheWay : undefined);
 }
 
 /** The planned object, with the configuration's present values in place of the unknown ones. */

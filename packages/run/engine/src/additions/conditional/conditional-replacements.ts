@@ -8,10 +8,10 @@ import type { AddedNotes } from "../common/added-notes.js";
 import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
 import { strandsChildren } from "../common/waiting-children.js";
 import { mayProveNeedless } from "../rounds/round.js";
+import { BlockingObjects } from "./blocking-objects.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
+import { LinkedReplacements } from "./linked-replacements.js";
 import { blocksNeededBy } from "./needed-values.js";
-import { Obstacles } from "./obstacles.js";
-import { Ties } from "./ties.js";
 
 /**
  * The replacements that the apply makes only if they prove necessary. Only unknown values force them, those may turn out
@@ -35,9 +35,14 @@ export function conditionalReplacements(
   const surroundings = surroundingsIn(run);
   const candidates = uncertain.filter((change) => canWait(change, blocks, surroundings, run));
   if (candidates.length === 0) return new Set();
-  const ties = new Ties(new Set(candidates), blocks, ({ address }) => results.previousRun.getObject(address));
-  ties.makeCertain([...knownObstacles(candidates, blocks), ...neededByLaterRounds(candidates, blocks, run, notes)]);
-  return new Set(candidates.filter((change) => !ties.certain.has(change)));
+  const links = new LinkedReplacements(new Set(candidates), blocks, ({ address }) =>
+    results.previousRun.getObject(address),
+  );
+  links.makeCertain([
+    ...knownBlockingObjects(candidates, blocks),
+    ...neededByLaterRounds(candidates, blocks, run, notes),
+  ]);
+  return new Set(candidates.filter((change) => !links.certain.has(change)));
 }
 
 /** What the plan does to other blocks. */
@@ -81,20 +86,21 @@ function canWait(
 }
 
 /** The candidates whose old objects are in the way of a change that they would wait for, as far as the plan's values show. */
-function knownObstacles(
+function knownBlockingObjects(
   candidates: readonly ResourceInstanceChange[],
   blocks: ChangedBlocks,
 ): readonly ResourceInstanceChange[] {
-  const obstacles = new Obstacles(candidates, blocks);
+  const blockingObjects = new BlockingObjects(candidates, blocks);
   const awaited = new Set(candidates.flatMap((change) => blocks.dependenciesOf(change)));
   const inTheWay = [...awaited]
     .flatMap((block) => blocks.changesOf(block))
     .flatMap((planned) => {
       const { action, after } = planned.change;
-      const found = action === "create" ? obstacles.ofCreation(planned, after) : obstacles.ofUpdate(planned, after);
+      const found =
+        action === "create" ? blockingObjects.ofCreation(planned, after) : blockingObjects.ofUpdate(planned, after);
       return found.filter((old) => blocks.dependenciesOf(old).includes(blockNameOf(planned)));
     });
-  return [...inTheWay, ...candidates.filter((each) => obstacles.exchangesName(each, each.change.after))];
+  return [...inTheWay, ...candidates.filter((each) => blockingObjects.exchangesName(each, each.change.after))];
 }
 
 /** The candidates whose new values a deferred replacement needs, or whose new name would hide a deferred object. */

@@ -9,17 +9,17 @@ import { blockNameOf, blocksIn, ChangedBlocks } from "../common/changed-blocks.j
 import { handlesOf, isBelow } from "../common/object-names.js";
 import type { Sources } from "../common/value-sources.js";
 import { strandsChildren, type WaitingChildren } from "../common/waiting-children.js";
-import { Obstacles } from "./obstacles.js";
+import { BlockingObjects } from "./blocking-objects.js";
+import { LinkedReplacements } from "./linked-replacements.js";
 import type { InPlacePlan } from "./plan-in-place.js";
-import { Ties } from "./ties.js";
 
 type Change = ResourceInstanceChange;
 
 /** What an apply has decided about its conditional changes. */
 export class Decisions {
   readonly replacements: ReadonlySet<Change>;
-  readonly ties: Ties;
-  readonly obstacles: Obstacles;
+  readonly links: LinkedReplacements;
+  readonly blockingObjects: BlockingObjects;
   readonly #blocks: ChangedBlocks;
   readonly #staying = new Map<Change, InPlacePlan>();
   readonly #onReplace: (change: Change) => void;
@@ -32,15 +32,17 @@ export class Decisions {
     this.#waiting = { deferred, state: indexState(priorState) };
     this.replacements = new Set(changes.filter(({ condition }) => condition === "valuesChange"));
     this.#blocks = new ChangedBlocks(changes, vertices.filter(isConfigVertex), input);
-    this.ties = new Ties(this.replacements, this.#blocks, (change) => objectBefore(previousRunState, change));
-    this.obstacles = new Obstacles(this.replacements, this.#blocks);
+    this.links = new LinkedReplacements(this.replacements, this.#blocks, (change) =>
+      objectBefore(previousRunState, change),
+    );
+    this.blockingObjects = new BlockingObjects(this.replacements, this.#blocks);
     this.#onReplace = onReplace;
     // A plan that release 0.6 has saved marks more replacements than are safe to skip.
-    for (const change of this.replacements) if (this.ties.certain.has(change)) onReplace(change);
+    for (const change of this.replacements) if (this.links.certain.has(change)) onReplace(change);
   }
 
   isOpen(change: Change): boolean {
-    return !this.ties.certain.has(change) && !this.#staying.has(change);
+    return !this.links.certain.has(change) && !this.#staying.has(change);
   }
 
   keep(change: Change, plan: InPlacePlan): void {
@@ -55,7 +57,7 @@ export class Decisions {
   /** Make `changes` as planned, and all that are tied to them. False if all were decided before. */
   confirm(changes: readonly Change[]): boolean {
     const open = changes.filter((change) => this.isOpen(change));
-    for (const change of this.ties.makeCertain(open, (each) => !this.isOpen(each)))
+    for (const change of this.links.makeCertain(open, (each) => !this.isOpen(each)))
       if (this.replacements.has(change)) this.#onReplace(change);
     return open.length > 0;
   }
@@ -66,14 +68,14 @@ export class Decisions {
     return blocks
       .dependenciesOf(change)
       .flatMap((block) => blocks.changesOf(block))
-      .filter((parent) => this.ties.certain.has(parent))
+      .filter((parent) => this.links.certain.has(parent))
       .some((parent) => handlesOf(parent.change.after).some((name) => isBelow(object, name)));
   }
 
   /** Whether an object that is updated to `values` would get a name that harms others. */
   isHarmfulRename(change: Change, values: Value): boolean {
     return (
-      this.obstacles.exchangesName(change, values) ||
+      this.blockingObjects.exchangesName(change, values) ||
       strandsChildren(change, values, this.#blocks.schemaOf(change), this.#waiting)
     );
   }

@@ -62,7 +62,7 @@ describe("an update that changes the value which forces a replacement comes afte
   });
 });
 
-describe("an update that stands in for a replacement", () => {
+describe("an update that substitutes for a replacement", () => {
   const kept = (line) => site + block("a", `fixed = ${later("eu")}`, line);
 
   test("is quiet if it takes effect", async () => {

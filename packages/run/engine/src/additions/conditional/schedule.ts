@@ -7,8 +7,8 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Executor } from "../../walk/apply/apply-vertex.js";
 import { typeOf } from "../common/changed-blocks.js";
 import { Decisions } from "./decisions.js";
+import { JointDecisions } from "./joint-decisions.js";
 import { awaitedSteps, restoringSteps, successorSteps } from "./overtaking-steps.js";
-import { Partners } from "./partners.js";
 import { PostponedDestructions } from "./postponed-destructions.js";
 import { refreshOldObject } from "./refresh-old-object.js";
 import { WaitingRoom } from "./waiting-room.js";
@@ -18,9 +18,9 @@ type Wait =
   /** The postponed destructions that the graph orders before it. */
   | { readonly kind: "turn" }
   /** The same, but decisions need the step's result. If nothing else can go on, only its obstacles must be gone. */
-  | { readonly kind: "obstacles"; readonly find: () => readonly ResourceInstanceChange[] }
+  | { readonly kind: "blockingObjects"; readonly find: () => readonly ResourceInstanceChange[] }
   /** The rehearsal of the decisions that are tied to its own. */
-  | { readonly kind: "partners" }
+  | { readonly kind: "jointDecision" }
   /** The decisions about old objects that may have made its first attempt fail. */
   | { readonly kind: "retry" };
 
@@ -34,7 +34,7 @@ export class Schedule {
   /** Takes a step without regard to the schedule. */
   readonly execute: Executor;
   /** The updates that have been made in place of replacements. */
-  readonly standIns: ApplyVertex[] = [];
+  readonly substituteUpdates: ApplyVertex[] = [];
   /** The old objects that still held a value when a step took it. */
   readonly overtaken = new Map<Vertex, readonly ResourceInstanceChange[]>();
   readonly #run: ApplyRun;
@@ -42,8 +42,8 @@ export class Schedule {
   readonly #successors: ReadonlySet<Vertex>;
   readonly #restoring: ReadonlySet<Vertex>;
   readonly #room = new WaitingRoom<Wait>(() => this.#endStall());
-  readonly #partners: Partners;
-  #isRehearsing = false;
+  readonly #jointDecisions: JointDecisions;
+  #isTrialRunning = false;
   #hasFailed = false;
 
   /** `diags` gets the diagnostics of the postponed destructions. */
@@ -61,7 +61,7 @@ export class Schedule {
       destroy: (vertex) => this.#room.track(this.#destroy(vertex, diags)).catch(() => "failed"),
       onClear: (vertex) => {
         const kind = this.#room.reasonOf(vertex)?.kind;
-        if (kind === "turn" || kind === "obstacles") this.#room.release(vertex);
+        if (kind === "turn" || kind === "blockingObjects") this.#room.release(vertex);
       },
     });
     const input = { config: context.config, dialect: context.dialect, schemas, plan, facts };
@@ -69,17 +69,17 @@ export class Schedule {
       context.onEvent?.({ kind: "decided", address: change.address, planned: "replace", outcome: "replace" });
       this.postponed.decide(change, "destroy");
     });
-    this.#partners = new Partners(graph, this.decisions, run);
+    this.#jointDecisions = new JointDecisions(graph, this.decisions, run);
   }
 
   /** Every step of the walk passes through here. */
   async track(vertex: Vertex, step: () => Promise<Findings>): Promise<Findings> {
-    this.#partners.begin(vertex);
+    this.#jointDecisions.begin(vertex);
     const findings = await this.#room.track(step());
     const hasFailed = hasErrors(findings.diagnostics);
     this.#hasFailed ||= hasFailed;
-    this.#partners.end(vertex, !hasFailed && findings.isSkipped !== true);
-    this.#rehearseWhenReady();
+    this.#jointDecisions.end(vertex, !hasFailed && findings.isSkipped !== true);
+    this.#startTrialWhenReady();
     return findings;
   }
 
@@ -123,33 +123,33 @@ export class Schedule {
   }
 
   /**
-   * Wait only until the `rivals` are gone or known to stay. Should the apply stall first, the step waits only for its
-   * `obstacles`, and has them replaced. Without those, it goes on waiting.
+   * Wait only until the `possibleBlockers` are gone or known to stay. Should the apply stall first, the step waits only for its
+   * `blockingObjects`, and has them replaced. Without those, it goes on waiting.
    */
-  async waitForRivals(
+  async waitForPossibleBlockers(
     vertex: ApplyVertex,
-    rivals: readonly ResourceInstanceChange[],
-    obstacles?: () => readonly ResourceInstanceChange[],
+    possibleBlockers: readonly ResourceInstanceChange[],
+    blockingObjects?: () => readonly ResourceInstanceChange[],
   ): Promise<boolean> {
-    if (this.postponed.isClear(vertex) || !rivals.some((old) => this.postponed.isOverdue(old))) return true;
-    const hasOtherRivals = rivals.some((old) => old !== vertex.change);
-    if (obstacles !== undefined && hasOtherRivals) this.#replaceDependents(vertex, obstacles);
-    void this.postponed.whenSettled(rivals).then(() => this.#room.release(vertex));
+    if (this.postponed.isClear(vertex) || !possibleBlockers.some((old) => this.postponed.isOverdue(old))) return true;
+    const hasOtherBlockers = possibleBlockers.some((old) => old !== vertex.change);
+    if (blockingObjects !== undefined && hasOtherBlockers) this.#replaceDependents(vertex, blockingObjects);
+    void this.postponed.whenSettled(possibleBlockers).then(() => this.#room.release(vertex));
     const mayStart = await this.#room.wait(
       vertex,
-      obstacles ? { kind: "obstacles", find: obstacles } : { kind: "turn" },
+      blockingObjects ? { kind: "blockingObjects", find: blockingObjects } : { kind: "turn" },
     );
     this.overtaken.set(
       vertex,
-      rivals.filter((old) => this.postponed.isOverdue(old)),
+      possibleBlockers.filter((old) => this.postponed.isOverdue(old)),
     );
     return mayStart;
   }
 
-  async waitForPartners(vertex: ApplyVertex): Promise<boolean> {
-    if (!this.#partners.hold(vertex)) return true;
-    this.#rehearseWhenReady();
-    return this.#room.wait(vertex, { kind: "partners" });
+  async waitForJointDecision(vertex: ApplyVertex): Promise<boolean> {
+    if (!this.#jointDecisions.hold(vertex)) return true;
+    this.#startTrialWhenReady();
+    return this.#room.wait(vertex, { kind: "jointDecision" });
   }
 
   close(): Promise<void> {
@@ -157,10 +157,10 @@ export class Schedule {
   }
 
   /** The decision about an obstacle that depends on the step cannot come first, so waiting for a stall would gain nothing. */
-  #replaceDependents({ change }: ApplyVertex, obstacles: () => readonly ResourceInstanceChange[]): void {
+  #replaceDependents({ change }: ApplyVertex, blockingObjects: () => readonly ResourceInstanceChange[]): void {
     if (this.#hasFailed || this.#run.isStopping() || this.#waitingToRetry().length > 0) return;
     this.decisions.confirm(
-      obstacles().filter((old) => this.postponed.isOverdue(old) && this.decisions.dependsOn(old, change)),
+      blockingObjects().filter((old) => this.postponed.isOverdue(old) && this.decisions.dependsOn(old, change)),
     );
   }
 
@@ -173,7 +173,7 @@ export class Schedule {
     if (this.#run.isStopping()) return this.#room.skipAll();
     const blocked = new Map<Vertex, readonly ResourceInstanceChange[]>();
     for (const [vertex, wait] of this.#room.waiting) {
-      if (wait.kind === "obstacles")
+      if (wait.kind === "blockingObjects")
         blocked.set(
           vertex,
           wait.find().filter((old) => this.postponed.isOverdue(old)),
@@ -188,35 +188,35 @@ export class Schedule {
     if (retries.length > 0) return;
     // After a failure, some decisions can never be made, and that is no reason to destroy an object.
     if (this.#hasFailed) return this.#room.skipAll();
-    if (await this.#decidePartners(true)) return;
+    if (await this.#decideJointly(true)) return;
     if (this.decisions.confirm([...blocked.values()].flat())) return;
     const hasConfirmed = this.decisions.confirm([...this.decisions.replacements]);
     invariant(hasConfirmed, "an apply whose replacements are all certain follows the graph");
   }
 
   /** A destroyed object may need the partners, so they do not wait until unrelated work has ended. */
-  #rehearseWhenReady(): void {
-    if (this.#isRehearsing || this.#hasFailed || !this.#partners.mayBeReady) return;
-    this.#isRehearsing = true;
+  #startTrialWhenReady(): void {
+    if (this.#isTrialRunning || this.#hasFailed || !this.#jointDecisions.mayBeReady) return;
+    this.#isTrialRunning = true;
     const attempt = async (): Promise<void> => {
       // By the next turn of the event loop, the walk has started every step that it can.
       await new Promise((resolve) => setImmediate(resolve));
-      if (!this.#hasFailed) await this.#decidePartners(false);
-      this.#isRehearsing = false;
-      this.#rehearseWhenReady();
+      if (!this.#hasFailed) await this.#decideJointly(false);
+      this.#isTrialRunning = false;
+      this.#startTrialWhenReady();
     };
     void this.#room.track(attempt());
   }
 
-  async #decidePartners(hasStalled: boolean): Promise<boolean> {
-    const decided = await this.#partners.decide(hasStalled);
+  async #decideJointly(hasStalled: boolean): Promise<boolean> {
+    const decided = await this.#jointDecisions.decide(hasStalled);
     for (const vertex of decided) this.#room.release(vertex);
     return decided.length > 0;
   }
 
   async #destroy(vertex: DestroyVertex, diags: DiagnosticSink): Promise<VisitOutcome> {
     const run = this.#run;
-    if (this.decisions.obstacles.mayBeOutdated(vertex.change)) await refreshOldObject(vertex.change, run);
+    if (this.decisions.blockingObjects.mayBeOutdated(vertex.change)) await refreshOldObject(vertex.change, run);
     const findings = await this.execute(vertex);
     run.tally.end(vertex, findings);
     for (const effect of findings.effects) run.record(effect);

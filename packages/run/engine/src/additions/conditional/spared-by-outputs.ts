@@ -8,7 +8,7 @@ import type { BuiltApplyGraph } from "../../graph/build-apply-graph.js";
 import { objectBefore } from "../../graph/ordering/object-before.js";
 import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
 import { readsOutputs } from "./forcing-values.js";
-import { Ties } from "./ties.js";
+import { LinkedReplacements } from "./linked-replacements.js";
 
 /** Plans the objects at `targets` with the values that are known now, and reads none of them again. */
 export type PlanAgain = (targets: readonly string[]) => Promise<Plan | undefined>;
@@ -23,11 +23,13 @@ export async function sparedByOutputs(
   if (conditional.length < 2) return [];
   if (plan.hadUnknownVariables !== true && !plan.changes.some(readsOutputs)) return [];
   const blocks = new ChangedBlocks(plan.changes, configVertices, { ...input, facts });
-  const ties = new Ties(new Set(conditional), blocks, (change) => objectBefore(plan.previousRunState, change));
+  const links = new LinkedReplacements(new Set(conditional), blocks, (change) =>
+    objectBefore(plan.previousRunState, change),
+  );
   const conditionalBlocks = new Set(conditional.map(blockNameOf));
-  const isTied = (change: ResourceInstanceChange): boolean =>
-    ties.hasPartners(change) || blocks.dependenciesOf(change).some((block) => conditionalBlocks.has(block));
-  if (!conditional.some(isTied)) return [];
+  const isLinked = (change: ResourceInstanceChange): boolean =>
+    links.needsJointDecision(change) || blocks.dependenciesOf(change).some((block) => conditionalBlocks.has(block));
+  if (!conditional.some(isLinked)) return [];
 
   const informed = await planAgain(conditional.map(addressOf));
   if (informed === undefined || informed.errored) return [];
@@ -37,7 +39,7 @@ export async function sparedByOutputs(
     const action = actions.get(addressOf(change));
     return action === undefined || isReplace(action);
   };
-  const certain = ties.makeCertain(conditional.filter(isReplaced));
+  const certain = links.makeCertain(conditional.filter(isReplaced));
   const spared = conditional.filter((change) => certain.has(change) && !isReplaced(change));
   return spared.length === 0 ? [] : [needlessReplacements(spared.map(addressOf))];
 }

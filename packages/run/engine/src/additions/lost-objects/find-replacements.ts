@@ -18,17 +18,19 @@ export function findReplacements({ plan, schemas }: ApplyRun): ReadonlyMap<Chang
   );
   if (deleted.size === 0) return successors;
   const created = plan.changes.filter((each) => each.change.action === "create" && deleted.has(typeOf(each)));
-  for (const [type, heirs] of Map.groupBy(created, typeOf)) {
-    const [first] = heirs;
+  for (const [type, nameReusers] of Map.groupBy(created, typeOf)) {
+    const [first] = nameReusers;
     const schema = first && resourceSchema(schemas, first.provider.provider, first.address.resource)?.block;
     if (schema === undefined) continue;
     const byText = new Map(
-      heirs.flatMap((heir) => argumentTexts(heir.change.after, schema).map(({ text }) => [text, heir])),
+      nameReusers.flatMap((nameReuser) =>
+        argumentTexts(nameReuser.change.after, schema).map(({ text }) => [text, nameReuser]),
+      ),
     );
     for (const old of deleted.get(type) ?? []) {
       const [name] = namesOf(old.change.before, schema);
-      const heir = name && byText.get(name.text);
-      if (heir !== undefined) successors.set(old, heir);
+      const nameReuser = name && byText.get(name.text);
+      if (nameReuser !== undefined) successors.set(old, nameReuser);
     }
   }
   return successors;

@@ -16,8 +16,8 @@ function change(alias, { action = "delete", mode = "managed", type = "svc_item",
 /** For each of `arns`, whether an object of the alias `b` waits for one of `a` with that ARN. */
 function waits(places, arns) {
   const leaving = arns.map((arn) => ({ change: change("a", { arn }) }));
-  const successions = splitByPlace({ leaving, heirs: [{ change: change("b") }] }, { providerPlaces: places });
-  return leaving.map((old) => successions.some((each) => each.leaving.includes(old) && each.heirs.length > 0));
+  const successions = splitByPlace({ leaving, nameReusers: [{ change: change("b") }] }, { providerPlaces: places });
+  return leaving.map((old) => successions.some((each) => each.leaving.includes(old) && each.nameReusers.length > 0));
 }
 
 const arns = [null, "arn:aws:sns:eu:1:orders", "arn:aws:iam::1:role/deploy"];

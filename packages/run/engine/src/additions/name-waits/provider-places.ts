@@ -19,7 +19,7 @@ export function providerPlaces(
   const acting = changes.filter(
     ({ address, change }) => address.resource.mode === "managed" && change.action !== "no-op",
   );
-  const rivals = [...Map.groupBy(acting, ({ address }) => address.resource.type).values()]
+  const providersOfOneType = [...Map.groupBy(acting, ({ address }) => address.resource.type).values()]
     .map((ofType) => [...new Set(ofType.map(providerOf))])
     .filter((providers) => providers.length > 1);
   const numbers = new Map<string, number>();
@@ -27,7 +27,7 @@ export function providerPlaces(
     if (!numbers.has(text)) numbers.set(text, numbers.size);
     return numbers.get(text) ?? 0;
   };
-  for (const provider of [...new Set(rivals.flat())].toSorted()) {
+  for (const provider of [...new Set(providersOfOneType.flat())].toSorted()) {
     const values = settings.get(provider);
     const place = values === undefined ? [] : placeFacts(values, files?.homeDirectory());
     if (place.length > 0) places.set(provider, new Map(place.map(([name, text]) => [name, numberOf(text)])));
@@ -48,7 +48,7 @@ export function splitByPlace(succession: Succession, { providerPlaces: places }:
     const relevant = place.filter(([name]) => old && !irrelevantSettings(old).includes(name));
     const mayBeThere = ({ change }: Leaving): boolean =>
       relevant.every(([name, value]) => (places.get(providerOf(change))?.get(name) ?? value) === value);
-    return { leaving, heirs: succession.heirs.filter(mayBeThere) };
+    return { leaving, nameReusers: succession.nameReusers.filter(mayBeThere) };
   });
 }
 

@@ -19,16 +19,16 @@ import { possibleNames, scopeOf } from "./name-and-scope.js";
 /** A destruction, or an update that may rename its object. */
 export type Leaving = ApplyVertex | DestroyVertex;
 
-/** The `heirs` take what the `leaving` objects give up. All are of one type. */
+/** The `nameReusers` take what the `leaving` objects give up. All are of one type. */
 export interface Succession {
   readonly leaving: readonly Leaving[];
-  readonly heirs: readonly ApplyVertex[];
+  readonly nameReusers: readonly ApplyVertex[];
 }
 
 /** The objects that take the name of another, in its scope. */
 export function successionsByName(
   leaving: readonly Leaving[],
-  heirs: readonly ApplyVertex[],
+  nameReusers: readonly ApplyVertex[],
   blocks: ChangedBlocks,
 ): readonly Succession[] {
   const givenUp = leaving.flatMap((step) => {
@@ -38,7 +38,7 @@ export function successionsByName(
       .map(({ path }) => ({ step, path }));
   });
   return groupByPaths(givenUp, ({ path }) => [path]).flatMap(({ paths, members }) =>
-    matchAt(paths, { leaving: members.map(({ step }) => step), heirs: changedAt(paths, heirs) }).flatMap(
+    matchAt(paths, { leaving: members.map(({ step }) => step), nameReusers: changedAt(paths, nameReusers) }).flatMap(
       (namesakes) => [...splitByScope(namesakes, paths, blocks), ...shiftsIn(namesakes)],
     ),
   );
@@ -47,30 +47,30 @@ export function successionsByName(
 /** After a round, the arguments that force some replacement of a type count as a name too. */
 export function likelySuccessions(
   leaving: readonly Leaving[],
-  heirs: readonly ApplyVertex[],
+  nameReusers: readonly ApplyVertex[],
   blocks: ChangedBlocks,
 ): readonly Succession[] {
   const destroyed = leaving.filter(({ kind }) => kind === "destroy");
   const forcing = ({ change }: Leaving): readonly Path[] =>
     argumentsAt(change.requiredReplace).map((name) => [attributeStep(name)]);
   const byForcing = groupByPaths(destroyed, forcing).flatMap(({ paths }) =>
-    matchAt(paths, { leaving: destroyed, heirs: changedAt(paths, heirs) }),
+    matchAt(paths, { leaving: destroyed, nameReusers: changedAt(paths, nameReusers) }),
   );
   const names = ({ change }: Leaving): readonly Path[] =>
     namesOf(change.change.before, blocks.schemaOf(change)).map(({ path }) => path);
   const deleted = destroyed.filter(({ change }) => change.change.action === "delete");
-  const created = heirs.filter(({ change }) => change.change.action === "create");
+  const created = nameReusers.filter(({ change }) => change.change.action === "create");
   // A new object without a known name may be the heir of any deleted one.
   const nameless = groupByPaths(deleted, names).map(({ paths, members }) => ({
     leaving: members,
-    heirs: created.filter(({ change }) => keyAt(paths, change.change.after) === undefined),
+    nameReusers: created.filter(({ change }) => keyAt(paths, change.change.after) === undefined),
   }));
   return [...byForcing, ...nameless];
 }
 
 /** An unknown scope may be the present one, unless it comes from a new object. */
 function splitByScope(
-  { leaving, heirs }: Succession,
+  { leaving, nameReusers }: Succession,
   namePaths: readonly Path[],
   blocks: ChangedBlocks,
 ): readonly Succession[] {
@@ -82,35 +82,37 @@ function splitByScope(
       blocks.changesOf(formatConfigResource(address)).some((source) => source.change.action === "create"),
     );
   return groupByPaths(leaving, scope).flatMap((old) =>
-    groupByPaths(heirs, (heir) => old.paths.filter((path) => isSettled(heir, path))).flatMap(({ paths, members }) => {
-      const succession = { leaving: old.members, heirs: members };
-      return paths.length === 0 ? [succession] : matchAt(paths, succession);
-    }),
+    groupByPaths(nameReusers, (nameReuser) => old.paths.filter((path) => isSettled(nameReuser, path))).flatMap(
+      ({ paths, members }) => {
+        const succession = { leaving: old.members, nameReusers: members };
+        return paths.length === 0 ? [succession] : matchAt(paths, succession);
+      },
+    ),
   );
 }
 
 /** When a `count` list shifts, its objects are renamed, and pass their names on whatever else differs between them. */
-function shiftsIn({ leaving, heirs }: Succession): readonly Succession[] {
+function shiftsIn({ leaving, nameReusers }: Succession): readonly Succession[] {
   const listOf = ({ change }: Leaving): string => formatAbsResource(change.address);
   const renamed = leaving.filter(({ kind, change }) => kind === "apply" && typeof change.address.key === "number");
-  const heirsByList = Map.groupBy(heirs, listOf);
+  const nameReusersByList = Map.groupBy(nameReusers, listOf);
   return Array.from(Map.groupBy(renamed, listOf), ([list, old]) => ({
     leaving: old,
-    heirs: heirsByList.get(list) ?? [],
+    nameReusers: nameReusersByList.get(list) ?? [],
   }));
 }
 
 /** Pair the heirs with the objects whose present values at `paths` they get. */
-function matchAt(paths: readonly Path[], { leaving, heirs }: Succession): readonly Succession[] {
-  const byKey = Map.groupBy(heirs, ({ change }) => keyAt(paths, change.change.after));
+function matchAt(paths: readonly Path[], { leaving, nameReusers }: Succession): readonly Succession[] {
+  const byKey = Map.groupBy(nameReusers, ({ change }) => keyAt(paths, change.change.after));
   return [...Map.groupBy(leaving, ({ change }) => keyAt(paths, change.change.before))].flatMap(([key, old]) => {
     const matching = key === undefined ? undefined : byKey.get(key);
-    return matching === undefined ? [] : [{ leaving: old, heirs: matching }];
+    return matching === undefined ? [] : [{ leaving: old, nameReusers: matching }];
   });
 }
 
-function changedAt(paths: readonly Path[], heirs: readonly ApplyVertex[]): readonly ApplyVertex[] {
-  return heirs.filter(({ change: { change } }) => keyAt(paths, change.after) !== keyAt(paths, change.before));
+function changedAt(paths: readonly Path[], nameReusers: readonly ApplyVertex[]): readonly ApplyVertex[] {
+  return nameReusers.filter(({ change: { change } }) => keyAt(paths, change.after) !== keyAt(paths, change.before));
 }
 
 /** Undefined if the values are unknown, or all null. */

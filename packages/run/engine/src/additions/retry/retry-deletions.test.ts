@@ -38,8 +38,8 @@ describe("a deletion that fails while its former user's update waits", () => {
     {
       name: "the user moves to a new object",
       before: inUse,
-      after: object("heir") + using("user", "heir"),
-      calls: expect.stringMatching(/create heir.*update user, destroy role$/),
+      after: object("reuser") + using("user", "reuser"),
+      calls: expect.stringMatching(/create reuser.*update user, destroy role$/),
     },
     {
       name: "its own dependency is deleted after it",

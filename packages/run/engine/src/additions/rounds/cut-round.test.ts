@@ -110,8 +110,8 @@ describe("an edit that makes the keys of an existing object unknown", () => {
     },
     {
       name: "a new object may need the name of one that waits",
-      config: (v) => source(v) + user() + (v === 1 ? "" : object("heir")),
-      want: ["update source", "create heir"],
+      config: (v) => source(v) + user() + (v === 1 ? "" : object("reuser")),
+      want: ["update source", "create reuser"],
     },
   ])("$name", async ({ config, want }) => {
     const { round, twoRounds } = project();
@@ -121,8 +121,8 @@ describe("an edit that makes the keys of an existing object unknown", () => {
 
   it.each([
     ["a renamed block", (v) => `resource "test_object" "v${v}" { name = "old" }`, "create old"],
-    ["shifted names", (v) => object("old", `fixed = ${v}`) + object("heir", `fixed = ${v - 1}`), "create heir"],
-  ])("frees a name before its heir is created: %s", async (_, config, creation) => {
+    ["shifted names", (v) => object("old", `fixed = ${v}`) + object("reuser", `fixed = ${v - 1}`), "create reuser"],
+  ])("frees a name before the object that reuses it is created: %s", async (_, config, creation) => {
     const { options, round, twoRounds } = project();
     await twoRounds(source(1) + user() + config(1));
     options.cloud.failing.add("destroy old");

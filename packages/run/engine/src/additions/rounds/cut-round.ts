@@ -34,8 +34,8 @@ export async function cutRound(
   const held = heldDeletionErrors(round, needed);
   diags.addAll([...found, ...held]);
   if (!waitsForOwnSettings(round, needed)) return;
-  const isTied = hasErrors(found) || (await maySplitEphemeral(round));
-  if (isTied)
+  const mustShareRound = hasErrors(found) || (await maySplitEphemeral(round));
+  if (mustShareRound)
     notes.reasonNotToWait = "a trigger or an ephemeral value ties their objects to the source of those settings";
   else if (held.length > 0) notes.reasonNotToWait = "a data source needs a deletion that would wait with them";
   else notes.reasonNotToWait = repeatedSource(round, needed);

@@ -213,7 +213,7 @@ describe("an ephemeral resource", () => {
         later: "module.m[0].sized[*], new",
       },
       {
-        rule: "does not tie the users in different instances",
+        rule: "does not link the users in different instances",
         history: (v) => files(source(v), sized + added(v, resource("net.new", passwordFrom("key"))), firstSize(v)),
         now: "create module.m[1].new, update source",
         later: "module.m[0].new, module.m[0].sized[*]",

@@ -49,10 +49,12 @@ export function passingNames(round: Round): readonly Change[] {
   return all.filter(mayProveNeedless).filter((replacement) => {
     const { before, after } = replacement.change;
     const schema = schemaOf(replacement, round);
-    const followsHeir = dependenciesOf(blockOf(replacement), round).some(
+    const dependsOnNameReuser = dependenciesOf(blockOf(replacement), round).some(
       (name) => createdTypes.get(name) === typeOf(replacement),
     );
-    return followsHeir && schema && namesOf(before, schema).some(({ path }) => equalAt(path, before, after) !== true);
+    return (
+      dependsOnNameReuser && schema && namesOf(before, schema).some(({ path }) => equalAt(path, before, after) !== true)
+    );
   });
 }
 

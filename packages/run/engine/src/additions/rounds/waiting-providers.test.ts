@@ -28,7 +28,7 @@ const given = (a, b) => new Map(Object.entries({ a: { value: a, source: "cli" },
 const foreseeRead = () => "unknown";
 
 const repeated = "test_site.source has to come first, and changes in every plan";
-const tied = "a trigger or an ephemeral value ties their objects to the source of those settings";
+const linkedToSource = "a trigger or an ephemeral value ties their objects to the source of those settings";
 
 /** Plans version 2 of a `history`, or the first apply of a `config`. */
 async function roundOf({ history, config, ...options }) {
@@ -90,17 +90,17 @@ describe("a provider plans with unknown settings, and a warning says why,", () =
     {
       rule: "if a taint cannot carry the trigger of its object",
       history: (v) => source(v) + app(v, triggeredBy("test_site.source"), provisioner("destroy")),
-      reason: tied,
+      reason: linkedToSource,
     },
     {
       rule: "if its new object shares a generated value with the source",
       config: random("key") + source(2, passwordFrom("key")) + app(2, passwordFrom("key")),
-      reason: tied,
+      reason: linkedToSource,
     },
     {
       rule: "if it may replace an object that shares a generated value with a new source",
       history: (v) => random("key") + source(v, `fixed = ${v}`, passwordFrom("key")) + app(v, passwordFrom("key")),
-      reason: tied,
+      reason: linkedToSource,
     },
   ])("$rule", async ({ reason, ...row }) => {
     const { now, diagnostics } = await roundOf(row);

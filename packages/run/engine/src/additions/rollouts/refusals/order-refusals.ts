@@ -4,7 +4,7 @@ import { formatAbsProviderConfig, formatAbsResourceInstance, formatConfigResourc
 import type { Diagnostic } from "@landform/diagnostics";
 import { type ApplyVertex, formatVertex, type Vertex } from "../../../graph/vertex.js";
 import { blockNameOf } from "../../common/changed-blocks.js";
-import { isNameWait } from "../../name-waits/connect-heirs.js";
+import { isNameWait } from "../../name-waits/connect-name-reusers.js";
 import { disturbsObject, type Fleet } from "../members/fleets.js";
 import type { Phase } from "../timetable/phases.js";
 import { isRead } from "../timetable/roles.js";
@@ -59,9 +59,9 @@ function memberConflict({ vertex, phase, dependencies }: Step, phases: readonly 
   return undefined;
 }
 
-function heldName(heir: ApplyVertex, barrier: Step): string {
+function heldName(nameReuser: ApplyVertex, barrier: Step): string {
   const holder = (barrier.dependencies.toSorted((a, b) => b.phase - a.phase)[0] ?? barrier).vertex;
-  return `${nameOf(heir)} would take a name that ${nameOf(holder)} holds until a later wave. Give it another name. If only the address of the object has changed, add a moved block.`;
+  return `${nameOf(nameReuser)} would take a name that ${nameOf(holder)} holds until a later wave. Give it another name. If only the address of the object has changed, add a moved block.`;
 }
 
 function dependsOnLater(name: string, { rule }: Fleet): string {

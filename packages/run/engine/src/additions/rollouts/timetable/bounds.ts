@@ -1,7 +1,7 @@
 // The apply graph orders whole blocks: each attachment waits for all nodes. Waves keep only the edges within a member.
 // This file finds what the remaining edges demand of the steps outside the members.
 
-import { isNameWait } from "../../name-waits/connect-heirs.js";
+import { isNameWait } from "../../name-waits/connect-name-reusers.js";
 import type { GateNeed } from "./gates.js";
 import { isRead } from "./roles.js";
 import { type DraftStep, noPhase, type Step } from "./steps.js";

@@ -16,8 +16,8 @@ type Change = ResourceInstanceChange;
 type Side = "causes" | "effects";
 
 /** Joins many changes to many others, without an edge for each pair. If one of `causes` is made, all `effects` must be. */
-interface Tie {
-  readonly kind: TieKind;
+interface LinkRule {
+  readonly kind: LinkKind;
   readonly causes: Change[];
   readonly effects: Change[];
 }
@@ -27,16 +27,16 @@ interface Tie {
  * - `source`: a new object needs the new values of others. See `blocksNeededBy`.
  * - `ephemeral`: each apply has another ephemeral value, so an object that stays would keep another password.
  */
-type TieKind = "parent" | "source" | "ephemeral";
+type LinkKind = "parent" | "source" | "ephemeral";
 
 /** Which conditional replacements become certain once another object is replaced, destroyed or created. */
-export class Ties {
+export class LinkedReplacements {
   /** The changes that must be made as planned. */
   readonly certain = new Set<Change>();
-  readonly #ties = new Map<string, Tie>();
-  readonly #byCause = new Map<Change, Tie[]>();
-  readonly #byEffect = new Map<Change, Tie[]>();
-  readonly #followed = new Set<Tie>();
+  readonly #rules = new Map<string, LinkRule>();
+  readonly #byCause = new Map<Change, LinkRule[]>();
+  readonly #byEffect = new Map<Change, LinkRule[]>();
+  readonly #followed = new Set<LinkRule>();
 
   /** `previous` finds the object that a change's address had before the plan's refresh. */
   constructor(
@@ -52,7 +52,7 @@ export class Ties {
     const typesDeletedLate = new Set(managed.filter(isLateDeletion).map(({ address }) => address.resource.type));
     for (const planned of managed) {
       const { action } = planned.change;
-      const cause = (kind: TieKind, places: readonly string[]): void => this.#join(planned, "causes", kind, places);
+      const cause = (kind: LinkKind, places: readonly string[]): void => this.#join(planned, "causes", kind, places);
       // An object that was deleted outside and is made again counts as replaced.
       const endsObject = action === "create" ? previous(planned) !== undefined : action !== "update";
       if (endsObject) cause("parent", ownPlaces(planned));
@@ -75,36 +75,36 @@ export class Ties {
     const added = new Set(changes);
     for (const change of added) {
       this.certain.add(change);
-      for (const tie of this.#byCause.get(change) ?? []) {
-        if (this.#followed.has(tie)) continue;
-        this.#followed.add(tie);
-        for (const effect of tie.effects) if (!isDecided(effect)) added.add(effect);
+      for (const rule of this.#byCause.get(change) ?? []) {
+        if (this.#followed.has(rule)) continue;
+        this.#followed.add(rule);
+        for (const effect of rule.effects) if (!isDecided(effect)) added.add(effect);
       }
     }
     return added;
   }
 
   /** Whether a change that may be decided later than `change` can make it certain. */
-  hasPartners(change: Change): boolean {
-    return this.#backwardTies(change).some(({ causes }) => causes.some((cause) => cause !== change));
+  needsJointDecision(change: Change): boolean {
+    return this.#backwardRules(change).some(({ causes }) => causes.some((cause) => cause !== change));
   }
 
   /** `changes`, and those that must be decided together with them. A partner brings its parents that are still open. */
-  withPartners(changes: readonly Change[], isOpen = (_: Change): boolean => true): ReadonlySet<Change> {
+  jointDecisionGroup(changes: readonly Change[], isOpen = (_: Change): boolean => true): ReadonlySet<Change> {
     const found = new Set(changes);
-    const addCauses = memoize(({ kind, causes }: Tie) =>
+    const addCauses = memoize(({ kind, causes }: LinkRule) =>
       (kind === "parent" ? causes.filter(isOpen) : causes).map((cause) => found.add(cause)),
     );
     const own = new Set(changes);
     for (const change of found) {
-      const ties = own.has(change) ? this.#backwardTies(change) : (this.#byEffect.get(change) ?? []);
-      for (const tie of ties) addCauses(tie);
+      const rules = own.has(change) ? this.#backwardRules(change) : (this.#byEffect.get(change) ?? []);
+      for (const rule of rules) addCauses(rule);
     }
     return found;
   }
 
   /** The graph has a parent decided before its children, but does not order the other ties so. */
-  #backwardTies(change: Change): readonly Tie[] {
+  #backwardRules(change: Change): readonly LinkRule[] {
     return (this.#byEffect.get(change) ?? []).filter(({ kind }) => kind !== "parent");
   }
 
@@ -116,13 +116,13 @@ export class Ties {
     this.#join(change, "effects", "ephemeral", ephemeralPlaces(change, "effects", blocks));
   }
 
-  #join(change: Change, side: Side, kind: TieKind, places: readonly string[]): void {
+  #join(change: Change, side: Side, kind: LinkKind, places: readonly string[]): void {
     for (const place of places) {
       const key = `${kind} ${place}`;
-      const tie = this.#ties.get(key) ?? { kind, causes: [], effects: [] };
-      this.#ties.set(key, tie);
-      tie[side].push(change);
-      addToGroup(side === "causes" ? this.#byCause : this.#byEffect, change, tie);
+      const rule = this.#rules.get(key) ?? { kind, causes: [], effects: [] };
+      this.#rules.set(key, rule);
+      rule[side].push(change);
+      addToGroup(side === "causes" ? this.#byCause : this.#byEffect, change, rule);
     }
   }
 }

@@ -110,7 +110,7 @@ describe("a change that is made as planned", () => {
 describe("the source of a name", () => {
   const source = object("s", same);
   const underIt = (label, rest) => named(label, "w-${test_object.s.id}", rest);
-  const heir = underIt("heir", "count = $V - 1");
+  const reuser = underIt("reuser", "count = $V - 1");
   const removed = (rest = "") => named("old", "old", `count = 2 - $V\n${rest}`);
   const deposeOld = (_, state) => {
     const working = new WorkingState(state);
@@ -121,11 +121,11 @@ describe("the source of a name", () => {
   };
 
   test.for([
-    ["is replaced for a new object, if one of its type is deleted afterwards", heir + removed(createFirst), ""],
-    ["is replaced for a new object, if its type has a deposed one", heir + named("old", "old"), "", deposeOld],
-    ["may stay if the other object is deleted first", heir + removed(), "s"],
-    ["may stay if the other object is only updated", heir + named("old", "old", `value = $V\n${createFirst}`), "s"],
-    ["may stay if the other object has another type", heir + table("old", "count = 2 - $V", createFirst), "s"],
+    ["is replaced for a new object, if one of its type is deleted afterwards", reuser + removed(createFirst), ""],
+    ["is replaced for a new object, if its type has a deposed one", reuser + named("old", "old"), "", deposeOld],
+    ["may stay if the other object is deleted first", reuser + removed(), "s"],
+    ["may stay if the other object is only updated", reuser + named("old", "old", `value = $V\n${createFirst}`), "s"],
+    ["may stay if the other object has another type", reuser + table("old", "count = 2 - $V", createFirst), "s"],
     ["may stay if its user is destroyed before its successor is made", underIt("w", 'fixed = "$V"'), "s"],
   ])("%s", async ([, rest, want, beforePlan]) => {
     expect((await planEdit(source + rest, { beforePlan })).conditional).toBe(want);
@@ -217,7 +217,7 @@ describe("an object with a generated password", () => {
     ],
   ])("is decided %s", async ([, source, want]) => {
     const { decisions, changeOf } = await decisionsFor(source);
-    expect(labelsOf(decisions.ties.withPartners([changeOf("a")]))).toBe(want);
-    expect(decisions.ties.hasPartners(changeOf("a"))).toBe(want !== "a");
+    expect(labelsOf(decisions.links.jointDecisionGroup([changeOf("a")]))).toBe(want);
+    expect(decisions.links.needsJointDecision(changeOf("a"))).toBe(want !== "a");
   });
 });

@@ -17,7 +17,7 @@ async function ask(question, source, label, final = {}) {
   const { decisions, changeOf } = await decisionsFor(source, { editPlan: markAll });
   const change = changeOf(label);
   const known = Object.entries(final).map(([name, text]) => [name, stringValue(text)]);
-  return decisions.obstacles[question](change, objectValue(new Map([...asMap(change.change.after), ...known])));
+  return decisions.blockingObjects[question](change, objectValue(new Map([...asMap(change.change.after), ...known])));
 }
 
 const forced = 'fixed = "f$V"';
@@ -60,7 +60,7 @@ describe("a creation waits for an old object of another type", () => {
     ["but not for a value that it had before", named("n", "f1", 'fixed = "n$V"'), ""],
     ["but not for a value that forces nothing", named("n", "n", 'fixed = $V == 1 ? "x" : "a"'), ""],
   ])("%s", async ([, created, want]) => {
-    expect(labelsOf(await ask("rivalsOfOtherTypes", old + created, "n"))).toBe(want);
+    expect(labelsOf(await ask("possibleBlockersOfOtherTypes", old + created, "n"))).toBe(want);
   });
 });
 

@@ -22,15 +22,15 @@ const evaluatingKinds: readonly Vertex["kind"][] = ["variable", "local", "output
  * Plan the `steps` that lie ahead as if the objects before each had stayed, and return the changes that could then not be
  * made in place. No object changes. The walk evaluates every step again, and reports its errors then.
  */
-export async function rehearse(
+export async function runTrialPlan(
   graph: Graph<Vertex>,
   steps: ReadonlySet<Vertex>,
   decisions: Decisions,
   run: ApplyRun,
 ): Promise<readonly ResourceInstanceChange[]> {
-  const rehearsal: Rehearsal = { decisions, run, needed: [], changing: new Map() };
+  const trial: TrialPlan = { decisions, run, needed: [], changing: new Map() };
   const visit = async (vertex: Vertex): Promise<"done"> => {
-    if (vertex.kind === "apply") await rehearseChange(vertex, rehearsal);
+    if (vertex.kind === "apply") await planTrialChange(vertex, trial);
     else if (evaluatingKinds.includes(vertex.kind)) {
       const { effects } = await run.providerFunctions.settle(() => applyVertex(vertex, run));
       for (const effect of effects) recordValue(effect, run);
@@ -39,10 +39,10 @@ export async function rehearse(
   };
   await walkGraph(graph, { visit: (vertex) => (steps.has(vertex) ? visit(vertex) : "done") });
   for (const vertex of steps) if (vertex.kind === "moduleCall") run.modules.forgetCall(vertex.module, vertex.call.name);
-  return run.isStopping() ? [] : rehearsal.needed;
+  return run.isStopping() ? [] : trial.needed;
 }
 
-interface Rehearsal {
+interface TrialPlan {
   readonly decisions: Decisions;
   readonly run: ApplyRun;
   readonly needed: ResourceInstanceChange[];
@@ -50,11 +50,11 @@ interface Rehearsal {
   readonly changing: Map<ResourceVertex, ReadonlySet<string> | "all">;
 }
 
-async function rehearseChange(vertex: ApplyVertex, rehearsal: Rehearsal): Promise<void> {
-  const { run, decisions, needed, changing } = rehearsal;
+async function planTrialChange(vertex: ApplyVertex, trial: TrialPlan): Promise<void> {
+  const { run, decisions, needed, changing } = trial;
   const { change, resource } = vertex;
   const instance = declaredInstance(vertex, run, new DiagnosticList())?.instance;
-  const foreseen = await instance?.block.limiter.run(() => foresee(vertex, instance, rehearsal));
+  const foreseen = await instance?.block.limiter.run(() => foresee(vertex, instance, trial));
   if (foreseen === undefined && decisions.isOpen(change) && !mayStillExist(change, run)) needed.push(change);
   const others = changing.get(resource) ?? [];
   changing.set(
@@ -80,21 +80,22 @@ interface Foreseen {
 async function foresee(
   vertex: ApplyVertex,
   instance: ConfiguredInstance,
-  rehearsal: Rehearsal,
+  trial: TrialPlan,
 ): Promise<Foreseen | undefined> {
-  const { run, decisions } = rehearsal;
+  const { run, decisions } = trial;
   const { change } = vertex;
   const { action, after } = change.change;
   if (action === "no-op") return { value: after, changed: [] };
   if (run.isStopping()) return undefined;
-  if (action === "read") return foreseeRead(change, instance, rehearsal);
+  if (action === "read") return foreseeRead(change, instance, trial);
   const ignored = new DiagnosticList();
   const stored = decisions.isOpen(change) ? run.working.getObject(change.address) : undefined;
   const object = stored && (await readStored(instance, stored, ignored));
   const config = object && (await evaluateConfig(instance, ignored));
   if (object === undefined || config === undefined) return undefined;
   const value = (await planToStay(vertex, instance, { object, config }, decisions, ignored))?.plan.change.after;
-  if (value === undefined || (action === "update" && decisions.obstacles.mayHideShift(change, value))) return undefined;
+  if (value === undefined || (action === "update" && decisions.blockingObjects.mayHideShift(change, value)))
+    return undefined;
   const present = unmarked(object.value);
   const changed = [...asMap(unmarked(value))].filter(([name, each]) => !rawEquals(each, getAttribute(present, name)));
   return { value, changed: changed.map(([name]) => name) };
@@ -104,7 +105,7 @@ async function foresee(
 async function foreseeRead(
   change: ResourceInstanceChange,
   instance: ConfiguredInstance,
-  { decisions, changing }: Rehearsal,
+  { decisions, changing }: TrialPlan,
 ): Promise<Foreseen | undefined> {
   const outdated = decisions.blocksReadBy(change).flatMap((block) => changing.get(block) ?? []);
   if (!outdated.every((names) => names !== "all")) return undefined;

@@ -24,7 +24,7 @@ type Change = ResourceInstanceChange;
  * Finds the old objects of conditional replacements that are in the way of another change. Each method takes the new `values`
  * of that change: the planned ones while planning, and the final ones while applying.
  */
-export class Obstacles {
+export class BlockingObjects {
   readonly #blocks: ChangedBlocks;
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
@@ -59,7 +59,7 @@ export class Obstacles {
    * The old objects of its type that may give up a value which `change` takes. The value may be unique, which is a reason
    * to wait for their decision, but none to replace them.
    */
-  rivalsOf(change: Change, values: Value): readonly Change[] {
+  possibleBlockersOf(change: Change, values: Value): readonly Change[] {
     const wanted = argumentScalars(values, this.#blocks.schemaOf(change));
     // The values of its predecessor have existed beside all old objects.
     const { before } = (this.#deletedPredecessor(change, wanted) ?? change).change;
@@ -80,7 +80,7 @@ export class Obstacles {
    * The old objects of other types that may give up a forcing value which a creation newly takes. Two types can manage
    * the same remote object, so the late deletion of the old one could remove the new one.
    */
-  rivalsOfOtherTypes(change: Change, values: Value): readonly Change[] {
+  possibleBlockersOfOtherTypes(change: Change, values: Value): readonly Change[] {
     return argumentScalars(values, this.#blocks.schemaOf(change))
       .filter(({ path }) => equalAt(path, change.change.before, values) !== true)
       .flatMap(({ text }) => this.#oldByForcingValue.get(text) ?? [])

@@ -10,7 +10,7 @@ import type { ClosingRead } from "../common/closing-read.js";
 import { replaceCommand, replaceWithSuffixes } from "../common/replace-advice.js";
 
 /** Report the updates that the provider has accepted and not made. */
-export async function checkStandIns(
+export async function checkSubstituteUpdates(
   updates: readonly ApplyVertex[],
   vertices: readonly ConfigVertex[],
   closing: ClosingRead,
@@ -20,7 +20,7 @@ export async function checkStandIns(
   const explain = (addresses: readonly string[]): string => {
     const changes = new Map(updates.map(({ change }) => [formatObject(change), change]));
     const ignored = addresses.flatMap((address) => changes.get(address) ?? []);
-    return replaceAdvice("standIn", replaceWithSuffixes(ignored, vertices, run));
+    return replaceAdvice("substituteUpdate", replaceWithSuffixes(ignored, vertices, run));
   };
   const read = (update: ApplyVertex) => closing.read(update);
   const error = await checkUpdates(updates, { cause: "ignoredUpdate", read, explain }, run);
@@ -28,7 +28,7 @@ export async function checkStandIns(
 }
 
 const causes = {
-  standIn: "The plan showed a replacement, and the apply tried an update instead.",
+  substituteUpdate: "The plan showed a replacement, and the apply tried an update instead.",
   overtaken:
     "This update takes a value from an object whose planned replacement was still undecided, so the two may have collided.",
   suffix: "This object uses a random value whose planned replacement was skipped, so its name may still be taken.",

@@ -14,7 +14,7 @@ import { type Leaving, likelySuccessions, type Succession, successionsByName } f
  * of a shared dependency, which an earlier round, or a failed apply with conditional replacements, may have made.
  * Needs all other orders.
  */
-export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
+export function connectNameReusers(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
   const { plan } = input;
   const vertices = [...draft.vertices()];
   const made = vertices
@@ -32,11 +32,11 @@ export function connectHeirs(draft: GraphDraft<Vertex>, input: ApplyGraphInput):
   const isInDeclaredInstance = ({ change }: Leaving) =>
     removed.size === 0 || !removed.has(stackInstanceOf(change.address));
   const successions = [...Map.groupBy(leaving, typeOf)]
-    .flatMap(([type, old]) => splitByPlace({ leaving: old, heirs: madeByType.get(type) ?? [] }, plan))
-    .filter(({ heirs }) => heirs.length > 0)
-    .flatMap(({ leaving: old, heirs }) => [
-      ...successionsByName(old, heirs, blocks),
-      ...(plan.mayFollowRound ? likelySuccessions(old.filter(isInDeclaredInstance), heirs, blocks) : []),
+    .flatMap(([type, old]) => splitByPlace({ leaving: old, nameReusers: madeByType.get(type) ?? [] }, plan))
+    .filter(({ nameReusers }) => nameReusers.length > 0)
+    .flatMap(({ leaving: old, nameReusers }) => [
+      ...successionsByName(old, nameReusers, blocks),
+      ...(plan.mayFollowRound ? likelySuccessions(old.filter(isInDeclaredInstance), nameReusers, blocks) : []),
     ]);
   connectUnlessCyclic(
     draft,
@@ -64,10 +64,10 @@ function changesText({ change: { change } }: ApplyVertex): boolean {
 }
 
 /** A barrier keeps the number of edges linear. */
-function edgesOf({ leaving, heirs }: Succession, draft: GraphDraft<Vertex>): readonly OptionalEdge[] {
-  if (leaving.length === 0 || heirs.length === 0) return [];
+function edgesOf({ leaving, nameReusers }: Succession, draft: GraphDraft<Vertex>): readonly OptionalEdge[] {
+  if (leaving.length === 0 || nameReusers.length === 0) return [];
   const barrier: BarrierVertex = { kind: "barrier", label: nameWaitLabel };
   draft.add(barrier);
   for (const waitsFor of leaving) draft.connect({ vertex: barrier, waitsFor });
-  return heirs.map((vertex) => ({ vertex, waitsFor: barrier }));
+  return nameReusers.map((vertex) => ({ vertex, waitsFor: barrier }));
 }

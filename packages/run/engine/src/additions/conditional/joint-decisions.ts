@@ -3,17 +3,17 @@ import type { ResourceInstanceChange } from "@landform/plan";
 import type { ApplyVertex, Vertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Decisions } from "./decisions.js";
-import { rehearse } from "./rehearse.js";
+import { runTrialPlan } from "./trial-plan.js";
 
 /** Collects the conditional changes that must be decided together, until their decisions can be rehearsed. */
-export class Partners {
+export class JointDecisions {
   readonly #graph: Graph<Vertex>;
   readonly #decisions: Decisions;
   readonly #run: ApplyRun;
   readonly #waiting = new Set<ApplyVertex>();
   readonly #underWay = new Set<Vertex>();
   readonly #finished = new Set<Vertex>();
-  readonly #rehearsed = new Set<ResourceInstanceChange>();
+  readonly #coveredByTrial = new Set<ResourceInstanceChange>();
   /** The steps under way whose results the last attempt at a rehearsal has missed. */
   #missed = new Set<Vertex>();
 
@@ -36,7 +36,11 @@ export class Partners {
   /** True if the step now waits for a rehearsal. */
   hold(vertex: ApplyVertex): boolean {
     const { change } = vertex;
-    if (this.#rehearsed.has(change) || !this.#decisions.ties.hasPartners(change) || !this.#decisions.isOpen(change))
+    if (
+      this.#coveredByTrial.has(change) ||
+      !this.#decisions.links.needsJointDecision(change) ||
+      !this.#decisions.isOpen(change)
+    )
       return false;
     this.#rest(vertex);
     this.#waiting.add(vertex);
@@ -52,7 +56,7 @@ export class Partners {
     const waiting = [...this.#waiting];
     if (waiting.length === 0) return [];
     const decisions = this.#decisions;
-    const group = decisions.ties.withPartners(
+    const group = decisions.links.jointDecisionGroup(
       waiting.map(({ change }) => change),
       (change) => decisions.isOpen(change),
     );
@@ -62,8 +66,8 @@ export class Partners {
     const ahead = [...reachable(this.#graph, ends, "dependencies")].filter((vertex) => !this.#finished.has(vertex));
     this.#missed = new Set(hasStalled ? [] : ahead.filter((vertex) => this.#underWay.has(vertex)));
     if (this.#missed.size > 0) return [];
-    decisions.confirm(await rehearse(this.#graph, new Set(ahead), decisions, this.#run));
-    for (const change of group) this.#rehearsed.add(change);
+    decisions.confirm(await runTrialPlan(this.#graph, new Set(ahead), decisions, this.#run));
+    for (const change of group) this.#coveredByTrial.add(change);
     for (const vertex of waiting) {
       this.#waiting.delete(vertex);
       this.begin(vertex);
