@@ -16,8 +16,11 @@ import { rollingFleets } from "./members/waves.js";
 import { unreadBlocks } from "./refusals/unread-checks.js";
 
 /**
- * A health check of the nodes is read while planning if only their siblings change, or if other members leave. The waves
- * need it all the same, so the apply reads it again. Returns the members of `plan` that this changes.
+ * Make the apply read a health check (a data source in `rollout_with`) again, although the plan has already read it.
+ * That happens if the check depends on nodes that do not change, while their attachments change or other nodes are
+ * removed. The waves still need the check.
+ *
+ * Returns the fields of `plan` to overwrite, or undefined if no check needs a second read.
  */
 export function repeatChecks(
   plan: Plan,
@@ -38,7 +41,8 @@ export function repeatChecks(
         return false;
       const parts = fleet.members.flatMap((member) => member.parts.map(({ change }) => change));
       const observed = parts.filter((change) => dependencies.includes(blockNameOf(change)));
-      // A check that was read although all that it observes changes has to be given a `depends_on`.
+      // Repeat the read only if the check depends on a block that has no changes, which explains why the plan could
+      // read it. Otherwise the check lacks a `depends_on`, and `unreadCheck` reports that.
       return [...Map.groupBy(observed, blockNameOf).values()].some((changes) => !changes.some(changesObject));
     }),
   );
@@ -50,7 +54,7 @@ export function repeatChecks(
   return { changes, priorState: prior.snapshot() };
 }
 
-/** A read of each instance, with the result that planning has seen. */
+/** Plan a read for each instance of a data source. The expected result is the one that was read during planning. */
 function plannedReads(
   vertex: ResourceVertex,
   { input }: BuiltApplyGraph,

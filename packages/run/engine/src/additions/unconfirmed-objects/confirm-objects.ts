@@ -1,4 +1,6 @@
-// An object that an earlier apply found wrong is read at the end of each apply, until a read shows it as declared.
+// If an apply finds that an object is gone or differs from its configuration, the state lists the object as
+// "unconfirmed". Each later apply ends by reading the listed objects, until a read shows that they match the
+// configuration.
 
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
@@ -14,8 +16,11 @@ import { reportUnconfirmed, type UnconfirmedObject } from "./report-unconfirmed.
 type Change = ResourceInstanceChange;
 
 /**
- * Keep the providers of the listed objects running, and return the step that comes last in the apply. It takes the objects
- * off the list that are replaced or confirmed, and reports the others. An apply that `hasFailed` reads nothing.
+ * Prepare the check of the objects that the state lists as unconfirmed, and keep their providers running for it.
+ *
+ * Call the returned function at the end of the apply. It removes an object from the list if the apply has replaced it,
+ * or if a read shows that it matches the configuration, and reports the other objects. If the apply `hasFailed`, the
+ * function reads and reports nothing.
  */
 export function prepareConfirmation(
   vertices: readonly ConfigVertex[],
@@ -31,7 +36,8 @@ export function prepareConfirmation(
   const read = objectReader(vertices, run);
   return async (hasFailed) => {
     const destroyed = new Set(run.destroyed.map(({ change }) => change));
-    // The other objects have left the state, or this apply has found them wrong again and reported that.
+    // Skip an object whose record has changed: either the object has left the state, or this apply has already reported
+    // a new problem with it.
     const open = listed.filter(({ change, record }) => recordOf(change) === record);
     const confirmations = open.map(async ({ change, record }): Promise<readonly UnconfirmedObject[]> => {
       const isReplaced = destroyed.has(change) || (!hasFailed && isCertainReplacement(change));
@@ -47,12 +53,18 @@ export function prepareConfirmation(
   };
 }
 
-/** A conditional change may have kept the object. */
+/**
+ * Whether the change always replaces its object. A change with a `condition` does not count, because the apply may have
+ * kept the object.
+ */
 function isCertainReplacement({ change: { action }, condition }: Change): boolean {
   return condition === undefined && isReplace(action);
 }
 
-/** These reads decide whether the apply succeeds, so they do not share the deadline of the closing read. */
+/**
+ * Returns a function that reads an object from its provider and compares it with the configuration. These reads decide
+ * whether the apply succeeds, so the time limit of `ClosingRead` does not apply to them.
+ */
 function objectReader(
   vertices: readonly ConfigVertex[],
   run: ApplyRun,

@@ -19,7 +19,10 @@ type Cause = Unconfirmed["cause"];
 
 const mostLines = 50;
 
-/** Bring the records up to date, and return a diagnostic for each cause. It has the summary of the first finding. */
+/**
+ * Update the state's records of the objects that are still gone or wrong, and return one diagnostic for each cause. A
+ * diagnostic repeats the summary with which the problem was first reported.
+ */
 export function reportUnconfirmed(
   objects: readonly UnconfirmedObject[],
   vertices: readonly ConfigVertex[],
@@ -30,7 +33,10 @@ export function reportUnconfirmed(
   return Array.from(Map.groupBy(objects, causeOf), ([cause, group]) => report(cause, group, vertices, run));
 }
 
-/** If an update has not repaired the object, another update will not either. */
+/**
+ * The cause to record for an object. If it still differs after this apply has updated it, the provider ignores the
+ * update, so another update would not repair it either.
+ */
 function causeOf({ change, record, reading }: UnconfirmedObject): Cause {
   return reading.kind === "differs" && change.change.action === "update" ? "ignoredUpdate" : record.cause;
 }
@@ -69,7 +75,10 @@ function formatLine({ change, reading }: UnconfirmedObject, run: ApplyRun): stri
   return `  ${address}: ${run.isStopping() ? "the apply was stopped" : "its provider could not check it"}`;
 }
 
-/** Only an object that this apply has seen to differ is worth a replacement. */
+/**
+ * Tell the user how to repair the objects. `-replace` is suggested only if updates are ignored, and only for objects
+ * that this apply has read and found different.
+ */
 function repairAdvice(
   cause: Cause,
   objects: readonly UnconfirmedObject[],

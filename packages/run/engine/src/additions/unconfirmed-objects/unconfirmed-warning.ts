@@ -5,7 +5,10 @@ import { warningAt } from "../../diagnostics.js";
 
 const mostLines = 50;
 
-/** Name the objects that an earlier apply found wrong. A plan may show no change for them. */
+/**
+ * A plan's warning about the objects that an earlier apply found missing or different from their configuration. Without
+ * it they could go unnoticed, because the plan may show no change for them.
+ */
 export function unconfirmedWarning(plan: Plan): Diagnostic {
   const covered = new Set(unconfirmedChanges(plan).map(formatObject));
   const lines = Array.from(unconfirmedObjects(plan.previousRunState), ([address, { attributes }]) => {

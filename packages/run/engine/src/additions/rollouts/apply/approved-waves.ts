@@ -4,7 +4,10 @@ import { type AssessedFleet, isDisturbed } from "../members/assess-fleets.js";
 import type { RollingFleet } from "../members/waves.js";
 import { refusal } from "../refusals/refusal.js";
 
-/** The fleets with the waves that the plan has shown, which another release may have cut. */
+/**
+ * The clusters with the waves that the user approved in the plan. The waves are not computed again, because another
+ * landform release may have made the plan and divided the members differently.
+ */
 export function approvedWaves(fleets: readonly AssessedFleet[], { rollouts = [] }: Plan): readonly RollingFleet[] {
   return fleets.flatMap((fleet) => {
     const byAddress = new Map(fleet.members.map((member) => [member.address, member]));
@@ -17,7 +20,10 @@ export function approvedWaves(fleets: readonly AssessedFleet[], { rollouts = [] 
   });
 }
 
-/** Release 0.10 planned no waves if it took all members for damaged. */
+/**
+ * An error for each cluster of which a saved plan would change more members at once than `rollout` allows. Release 0.10
+ * saved such plans: it planned no waves if all members looked damaged.
+ */
 export function oversizedWaves(
   fleets: readonly AssessedFleet[],
   rolling: readonly RollingFleet[],

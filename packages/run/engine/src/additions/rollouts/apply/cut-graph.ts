@@ -6,25 +6,35 @@ import type { Phase } from "../timetable/phases.js";
 import { inGraphOrder, type Step } from "../timetable/steps.js";
 import type { Timetable } from "../timetable/timetable.js";
 
-/** A provisional vertex gives its value to this walk only. To pass a vertex keeps the order around it. */
+/**
+ * What one phase of a rollout does with a vertex:
+ *
+ * - `final`: run it and keep the result.
+ * - `provisional`: run it to get a value for this phase only.
+ * - `pass`: do nothing. The vertex is included only to keep the order of the vertices around it.
+ */
 type Treatment = "final" | "provisional" | "pass";
 
 export interface CutGraph {
   readonly graph: Graph<Vertex>;
-  /** For each vertex of `graph`. */
+  /** For each vertex of `graph`, its step in the timetable and what this phase does with it. */
   readonly places: ReadonlyMap<Vertex, { readonly step: Step; readonly treatment: Treatment }>;
 }
 
-/** The part of the apply graph that one phase walks: its own vertices, and the values that they need and are not final yet. */
+/**
+ * The subgraph of the apply graph that one phase of a rollout walks: the vertices assigned to that phase, and the
+ * values that they need but that are not final yet.
+ */
 export function cutGraph(timetable: Timetable, phase: number): CutGraph {
   const treatments = new Map<Step, Treatment>();
   const current = timetable.phases[phase];
   for (const step of stepsByPhase(timetable).get(phase) ?? []) treatments.set(step, "final");
   for (const step of gateReads(timetable, phase)) if (!treatments.has(step)) treatments.set(step, "provisional");
-  // Iterating over the map also visits what is added meanwhile.
+  // Iterating over the map also visits the steps that the loop adds to it.
   for (const step of treatments.keys()) {
     for (const other of step.dependencies) {
-      // The check of a later fleet may fail until that fleet is repaired, so it holds up no deletion of this one.
+      // A deletion does not wait for the health check of another cluster, because that check may fail until the other
+      // cluster's own rollout has repaired it.
       if (treatments.has(other) || (isCheckOfOthers(other, current) && isOptional(step, other))) continue;
       const treatment = treatmentOfDependency(other, phase, current?.kind === "gate");
       if (treatment !== undefined) treatments.set(other, treatment);
@@ -33,7 +43,7 @@ export function cutGraph(timetable: Timetable, phase: number): CutGraph {
   return subgraph(treatments);
 }
 
-/** The steps that run for good in each phase. */
+/** The steps by the phase in which they run for the last time and their results are kept. */
 export const stepsByPhase = memoize(({ steps }: Timetable) =>
   Map.groupBy(
     steps.filter(({ role }) => role.kind !== "barrier"),
@@ -41,7 +51,10 @@ export const stepsByPhase = memoize(({ steps }: Timetable) =>
   ),
 );
 
-/** A check is read again unless the closing walk has just read it. Its inputs are read only while they are pending. */
+/**
+ * The data sources to read in `phase`, if it is a health-check phase. A cluster-wide check is left out if the previous
+ * phase has just read it. A data source that only supplies a check's arguments is left out once its final read is done.
+ */
 function gateReads({ gates, phases }: Timetable, phase: number): readonly Step[] {
   const gate = phases[phase];
   return [...((gate && gates.reads.get(gate)) ?? [])].filter((step) => {
@@ -54,7 +67,10 @@ function isCheckOfOthers({ vertex, role }: Step, phase: Phase | undefined): bool
   return role.kind === "check" && vertex.kind === "apply" && phase?.fleet.checks.includes(vertex.change) === false;
 }
 
-/** Undefined for what is done, and for the steps of later phases, which this walk does without. */
+/**
+ * What `phase` does with a step that one of its steps depends on. Undefined if the step is left out, because it has
+ * already run or is a change that belongs to a later phase.
+ */
 function treatmentOfDependency(step: Step, phase: number, isGate: boolean): Treatment | undefined {
   const { kind } = step.role;
   if (kind === "barrier") return "pass";

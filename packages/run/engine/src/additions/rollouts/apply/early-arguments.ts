@@ -12,7 +12,10 @@ import { blocksIn, ChangedBlocks } from "../../common/changed-blocks.js";
 import { unmarked } from "../../common/object-names.js";
 import { evaluateArguments } from "./evaluate-arguments.js";
 
-/** The arguments of the steps that run while later members are pending, and so may get values that do not last. */
+/**
+ * Detects objects that a rollout has given outdated values. A step in an early wave may refer to a member of a later
+ * wave, such as a peer's IP address, and that value may change afterwards.
+ */
 export class EarlyArguments {
   readonly #run: ApplyRun;
   readonly #given = new Map<ApplyVertex, Value>();
@@ -21,7 +24,10 @@ export class EarlyArguments {
     this.#run = run;
   }
 
-  /** Call before the step. False if an argument needs an object that does not exist yet. */
+  /**
+   * Remember the arguments that `step` is about to be applied with. Returns false if one is still unknown, because it
+   * refers to an object that does not exist yet.
+   */
   async record(step: ApplyVertex): Promise<boolean> {
     const config = (await evaluateArguments(step, this.#run))?.config;
     if (config === undefined) return true;
@@ -29,7 +35,10 @@ export class EarlyArguments {
     return isWhollyKnown(config);
   }
 
-  /** Call when all values are final. Returns an error for the objects that the next plan will change again. */
+  /**
+   * Call this after the last wave. Returns an error that lists the objects whose arguments have changed since they were
+   * applied, so that the next plan will change them again.
+   */
   async findOutdated({ configVertices, input, facts }: BuiltApplyGraph): Promise<readonly Diagnostic[]> {
     if (this.#given.size === 0) return [];
     const { plan, context, limiter, isStopping } = this.#run;
@@ -48,7 +57,10 @@ export class EarlyArguments {
     return [errorAt(first.step.resource.config.range, "Objects have old values of other members", detail)];
   }
 
-  /** The names of the arguments that differ now, if the provider would act on that. */
+  /**
+   * The names of the arguments that now evaluate to other values than those `given` to the provider. Empty if the
+   * provider would plan no change for the new values.
+   */
   async #outdated(step: ApplyVertex, given: Value, blocks: ChangedBlocks): Promise<readonly string[]> {
     const now = await evaluateArguments(step, this.#run);
     const stored = this.#run.working.getObject(step.change.address);
@@ -56,7 +68,7 @@ export class EarlyArguments {
     const [before, after] = [unmarked(given), unmarked(now.config)];
     const names = [...asMap(after).keys()]
       .filter((name) => !rawEquals(getAttribute(before, name), getAttribute(after, name)))
-      // An argument such as `timestamp()` differs by itself.
+      // Ignore an argument that refers to no resource, such as `timestamp()`: no later wave has caused its difference.
       .filter(
         (name) =>
           blocksIn([...blocks.sourcesOf(step.change, [name]), ...blocks.elementSourcesOf(step.change)]).length > 0,

@@ -6,7 +6,10 @@ import type { ConfiguredInstance } from "../../../resource/resource-block.js";
 import { declaredInstance } from "../../../walk/apply/apply-instance.js";
 import type { ApplyRun } from "../../../walk/apply/apply-run.js";
 
-/** The arguments that a step would get at this moment. Undefined after an error, which the step itself reports. */
+/**
+ * Evaluate the arguments of a step's resource instance with the current values. Returns undefined if that fails. The
+ * error is not reported here, because applying the step reports it.
+ */
 export async function evaluateArguments(
   step: ApplyVertex,
   run: ApplyRun,

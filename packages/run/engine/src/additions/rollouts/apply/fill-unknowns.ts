@@ -12,7 +12,10 @@ import {
   withoutMarks,
 } from "@landform/cty";
 
-/** `planned`, with the parts of `present` in the places where it is unknown. The marks of both stay. */
+/**
+ * Replace each unknown part of `planned` with the part of `present` at the same path. The result keeps the marks, such
+ * as sensitivity, of both values.
+ */
 export function fillUnknowns(planned: Value, present: Value | undefined): Value {
   if (present === undefined || isWhollyKnown(planned)) return planned;
   const filled = fillElements(withoutMarks(planned).value, withoutMarks(present).value);
@@ -20,7 +23,10 @@ export function fillUnknowns(planned: Value, present: Value | undefined): Value 
   return withMarks(withMarks(value, planned.marks), present.marks);
 }
 
-/** Undefined if the elements cannot be paired, as those of a set. */
+/**
+ * Fill in the unknown values element by element. Returns undefined if the elements of the two values cannot be paired,
+ * as in a set.
+ */
 function fillElements(planned: Value, present: Value): Value | undefined {
   const { type } = planned;
   if (planned.kind !== "known" || present.kind !== "known" || type.kind !== present.type.kind) return undefined;

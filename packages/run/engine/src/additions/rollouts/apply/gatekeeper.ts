@@ -12,40 +12,43 @@ import { evaluateArguments } from "./evaluate-arguments.js";
 import type { HealthLog } from "./health-log.js";
 import type { InstanceValues } from "./instance-values.js";
 
-/** One read of a health check in a gate. */
+/** One read of a health check in a gate, which is a phase between two waves of a rollout. */
 export interface Probe {
   readonly vertex: ApplyVertex;
-  /** Undefined for a check of the whole fleet. */
+  /** The cluster member that the check belongs to. Undefined for a cluster-wide check. */
   readonly member: AssessedMember | undefined;
-  /** The member's change is still to come, so the check may expect that change. */
+  /** True if the member has not been changed yet. The check may then fail only because it expects the new version. */
   readonly isEarly: boolean;
-  /** False if the gate does without the check while its arguments are unknown. */
+  /** False if the check may be skipped, as it is while its arguments are unknown. */
   readonly isRequired: boolean;
 }
 
-/** Why a gate stops the rollout. */
+/** The failed health checks that stop a rollout. */
 export interface Verdict {
-  /** The members whose own checks have failed. */
+  /** The cluster members whose own health checks have failed. */
   readonly failedMembers: readonly AssessedMember[];
   readonly hasFleetFailed: boolean;
   readonly diagnostics: readonly Diagnostic[];
 }
 
 interface Result extends Probe {
-  /** Empty if the check has passed. */
+  /** The diagnostics of a failed health check. Empty if the check has passed. */
   readonly errors: readonly Diagnostic[];
 }
 
-/** Reads the checks of the gates, and decides which failures stop the rollout. */
+/** Reads the health checks between the waves of a rollout, and decides which failures stop it. */
 export class Gatekeeper {
   readonly #run: ApplyRun;
   readonly #values: InstanceValues;
   readonly #log: HealthLog;
-  /** Those that have passed in any gate of this apply. */
+  /** The health checks that have passed at least once between the waves of this apply. */
   readonly #passed = new Set<ResourceInstanceChange>();
-  /** Those that may expect the new version. They are not read again before their member has changed. */
+  /**
+   * The failed checks that did not stop the rollout, because they may expect the new version of their member. They are
+   * not read again until that member has changed.
+   */
   readonly #excused = new Map<ResourceInstanceChange, Result>();
-  /** Of the present gate. */
+  /** The results of the health checks that have been read since the last call of `judge`. */
   #results: Result[] = [];
 
   constructor(run: ApplyRun, values: InstanceValues, log: HealthLog) {
@@ -54,7 +57,10 @@ export class Gatekeeper {
     this.#log = log;
   }
 
-  /** Its errors are held back until `judge`, which needs all results of the gate. */
+  /**
+   * Read one health check, unless it can be skipped. Its errors are not returned but kept for `judge`, which needs the
+   * results of all checks to decide which failures count.
+   */
   async probe(probe: Probe, gate: GatePhase, read: () => Findings | Promise<Findings>): Promise<Findings> {
     if (gate.isFollowUp && !this.#hasOthersDown(gate)) return nothingFound;
     const excused = probe.isEarly ? this.#excused.get(probe.vertex.change) : undefined;
@@ -66,11 +72,14 @@ export class Gatekeeper {
     return errors.length === 0 ? findings : nothingFound;
   }
 
-  /** Call at the end of each gate that has no follow-up. Undefined if the rollout goes on. */
+  /**
+   * Decide whether the health checks just read stop the rollout, and return undefined if it continues. Call this at the
+   * end of each gate, or after the second half of a split one (see `GatePhase.isFollowUp`).
+   */
   judge(gate: GatePhase): Verdict | undefined {
     const results = this.#results;
     this.#results = [];
-    // An interrupt makes reads fail, or skips them.
+    // After an interrupt the results mean nothing, because reads fail or are skipped.
     if (this.#run.isStopping()) return undefined;
     const passed = results.filter(({ errors }) => errors.length === 0);
     const failed = results.filter(({ errors }) => errors.length > 0);
@@ -81,11 +90,13 @@ export class Gatekeeper {
       this.#passed.add(vertex.change);
       this.#log.recordRead(vertex.change, true);
     }
-    // A repair excuses a failure only until the next gate, which shows whether it has helped.
+    // Before a wave that repairs members, a failure is tolerated only once: the check is read again afterwards, to see
+    // whether the repair has helped.
     if (!gate.guardsRepair)
       for (const each of failed) if (!real.includes(each)) this.#excused.set(each.vertex.change, each);
     for (const member of serving) this.#log.recordServing(member);
-    // It does no harm to change a member that is down.
+    // Continue if all failures belong to members that the next wave changes: those are down already, so changing them
+    // does no harm.
     const isNext = ({ member }: Result) => member !== undefined && isDisturbed(member) && gate.next.includes(member);
     if (real.every(isNext)) return undefined;
     for (const { vertex } of real) this.#log.recordRead(vertex.change, false);
@@ -102,8 +113,11 @@ export class Gatekeeper {
   }
 
   /**
-   * A check with other arguments than last time asks for the new version, and might wait for it.
-   * An interrupted member may have that version already.
+   * Whether reading this health check now would show anything useful.
+   *
+   * If the member has not changed yet but the check's arguments have, the check asks for the new version and might wait
+   * for it until a timeout, so it is skipped. The exception is a member that an earlier apply left half changed
+   * (`isFollowUp`), which may have the new version already.
    */
   async #canTell({ vertex, member, isEarly, isRequired }: Probe, { isFollowUp }: GatePhase): Promise<boolean> {
     if (isRequired) return true;
@@ -114,14 +128,19 @@ export class Gatekeeper {
     return last === undefined || hasArguments(unmarked(last), unmarked(config));
   }
 
-  /** A check that has not passed yet may only be waiting for the change, or for the repair. */
+  /**
+   * Whether a failed health check shows that something is really down. A check that has not passed yet in this apply
+   * may fail only because it expects the new version, or because its member has yet to be repaired.
+   */
   #showsOutage(failure: Result, passed: readonly Result[], gate: GatePhase): boolean {
     const { vertex, member, isEarly } = failure;
     if (this.#passed.has(vertex.change)) return true;
     if (member === undefined) return !gate.guardsRepair;
     if (!isEarly) return true;
     if (this.#excused.has(vertex.change)) return false;
-    // A member that only gets a new part may have the new version already.
+    // The failure counts if the same check passes for another member that has not changed yet. A member that only gets
+    // an additional object may have the new version already, so it is not compared with members that are to be updated
+    // or replaced.
     const isComparable = (other: Result) =>
       other.isEarly && other.member !== undefined && (isDisturbed(other.member) || !isDisturbed(member));
     return passed.some((other) => isComparable(other) && blockOf(other) === blockOf(failure));
@@ -129,8 +148,11 @@ export class Gatekeeper {
 }
 
 /**
- * A member's check may see the whole cluster. If it fails for all suspects of the next wave, they may be the cause.
- * An interrupted member counts as failed unless it has been found `serving`.
+ * Whether the next wave, which repairs members, may also fix this failed check.
+ *
+ * One member's check may test the whole cluster. If the same check fails for every member that the next wave changes,
+ * those members may be the cause. A member that an earlier apply left half changed counts as failing, unless it is in
+ * `serving`.
  */
 function isCuredBy(
   { guardsRepair, next }: GatePhase,
@@ -145,7 +167,11 @@ function isCuredBy(
   return next.filter(isDisturbed).every(failsAlike);
 }
 
-/** The suspects, idle or still to come, whose own checks have all passed, or for which those of the whole fleet have. */
+/**
+ * The members that the state showed as possibly down, but that the health checks show to be in service: none of the
+ * member's checks has failed, and either all of them or all cluster-wide checks have passed. Members that this apply
+ * has already changed are not considered.
+ */
 function servingSuspects(
   gate: GatePhase,
   passed: readonly Result[],
@@ -167,7 +193,10 @@ function blockOf({ member, vertex }: Probe): string | undefined {
   return member?.parts.find(({ change }) => change === vertex.change)?.block;
 }
 
-/** Whether `result` has every value that `config` sets. The provider may have filled in the others. */
+/**
+ * Whether the data source's `result` has every value that `config` sets. Attributes that `config` leaves null are
+ * ignored, because the provider may have filled them in.
+ */
 function hasArguments(result: Value | undefined, config: Value): boolean {
   if (config.kind === "null") return true;
   if (result?.kind !== "known" || result.type.kind !== config.type.kind) return false;

@@ -25,15 +25,18 @@ import { needsGuard, type Wave } from "../members/waves.js";
 import { stuckParts } from "../refusals/holds.js";
 import { evaluateArguments } from "./evaluate-arguments.js";
 
-/** Keeps the health records during one apply. The next plan computes the members' health from them. */
+/**
+ * Tracks, during one apply, which changes and health checks of the cluster members have begun, failed or succeeded.
+ * These records are stored in the state, and the next plan computes each member's health from them.
+ */
 export class HealthLog {
-  /** The members whose update or deletion has failed in this apply. */
+  /** The cluster members for which an update or a deletion has failed in this apply. */
   readonly failedChanges = new Set<AssessedMember>();
   readonly #fleets: readonly AssessedFleet[];
   readonly #plan: Plan;
   readonly #records = new Map<string, readonly HealthRecord[]>();
   readonly #memberOf = new Map<ResourceInstanceChange, AssessedMember>();
-  /** For each member, the steps that have not succeeded yet. */
+  /** For each cluster member, its steps that have not succeeded yet. */
   readonly #open = new Map<AssessedMember, Set<ChangeStep>>();
 
   constructor(fleets: readonly AssessedFleet[], plan: Plan) {
@@ -42,7 +45,8 @@ export class HealthLog {
     const members = fleets.flatMap((fleet) => fleet.members);
     for (const member of members) for (const { change } of member.parts) this.#memberOf.set(change, member);
     this.#takeOver([...this.#memberOf.keys(), ...fleets.flatMap(({ checks }) => checks)]);
-    // Once the first members have a part that all of them lacked, the others must not pass for unfinished.
+    // Record the objects that all members have lost. If the apply stops after creating them for some members, the next
+    // plan would otherwise conclude that the other members are partly changed.
     for (const [{ change }, absence] of fleets.flatMap(({ absences }) => [...absences]))
       if (absence === "lostByAll") this.#add(change, { kind: "lostByAll" });
     for (const address of fleets.flatMap((fleet) => lostByLeavingMembers(fleet, plan)))
@@ -50,7 +54,10 @@ export class HealthLog {
     for (const member of members.filter(needsGuard)) this.recordServing(member);
   }
 
-  /** The records of a state that is stored now. In case of a kill, the members of `starting` count as begun, or as unread. */
+  /**
+   * The health records to store in the state now. `starting` is the wave that is about to start. Its changes are
+   * recorded as `begun`, and the checks of its new members as `unread`, in case the process is killed during the wave.
+   */
   results(starting: Wave = []): HealthRecords {
     const records = new Map(this.#records);
     for (const { change } of starting.filter(isDisturbed).flatMap(({ parts }) => parts)) {
@@ -61,7 +68,10 @@ export class HealthLog {
     return records;
   }
 
-  /** Returns an executor for the steps that run for good, which records how they end. */
+  /**
+   * Wrap `execute` so that the success or failure of each member's steps is recorded. Use the result only for the final
+   * run of a step, and not for the repeated reads between waves.
+   */
   watch(
     execute: Executor,
     vertices: readonly Vertex[],
@@ -88,7 +98,10 @@ export class HealthLog {
     else this.#addFailure(read, { kind: "failedRead" });
   }
 
-  /** The member is in service, in spite of what the state shows against it. */
+  /**
+   * Record that the member is in service, even though the state shows a problem with it, such as a tainted or missing
+   * object.
+   */
   recordServing({ parts }: AssessedMember): void {
     for (const { change } of parts) this.#keepOnly(change, ({ kind }) => kind !== "begun");
     const isFlawed = (part: Part) =>
@@ -99,7 +112,10 @@ export class HealthLog {
     for (const { change } of parts.filter(isFlawed)) this.#add(change, { kind: "serving" });
   }
 
-  /** Add the records to the state of the apply. After a success, only a stuck or partly changed member has any. */
+  /**
+   * Write the health records to the state at the end of the apply. A successful apply clears the records of the members
+   * that it covers, unless it changed only some of a member's objects, or did not retry a member's failed change.
+   */
   close(run: ApplyRun, hasSucceeded: boolean): void {
     const { plan, context } = run;
     if (hasSucceeded && isComplete(plan)) this.#records.clear();
@@ -115,7 +131,10 @@ export class HealthLog {
     run.working.setHealthRecords(this.results());
   }
 
-  /** A complete plan has seen all members, so the records of anything else are outdated. */
+  /**
+   * Copy the records of `changes` from the previous state. Records of other objects are kept only if `-target` or
+   * `-exclude` is used, because otherwise those objects are no longer members.
+   */
   #takeOver(changes: readonly ResourceInstanceChange[]): void {
     const earlier = readHealthRecords(this.#plan.previousRunState);
     if (!isComplete(this.#plan)) {
@@ -127,7 +146,8 @@ export class HealthLog {
     }
     for (const { previousAddress } of changes) this.#records.delete(formatAbsResourceInstance(previousAddress));
     for (const change of changes) {
-      // Planning has evaluated the conditions of an unchanged object again.
+      // Drop the record of a failed condition if the object has no change, because the plan has evaluated its
+      // conditions again.
       const isCurrent = ({ kind }: HealthRecord) => kind !== "failedCondition" || change.change.action !== "no-op";
       for (const record of recordsOf(change, earlier).filter(isCurrent)) this.#add(change, record);
     }
@@ -137,7 +157,7 @@ export class HealthLog {
     const { change } = step;
     const member = this.#memberOf.get(change);
     const hasFailed = hasErrors(findings.diagnostics);
-    // An interrupt has prevented the step.
+    // The step did not run because the apply was interrupted, so there is nothing to record.
     if (!hasFailed && !hasRun(step, findings, run)) return;
     if (change.change.action === "read") this.recordRead(change, !hasFailed);
     if (member === undefined) return;
@@ -148,7 +168,7 @@ export class HealthLog {
       if (failure.kind !== "failedCreation") this.failedChanges.add(member);
     }
     if (hasFailed) return;
-    // The object has changed, so its earlier failures are over.
+    // The step has succeeded, so drop the records of the object's earlier failures.
     this.#keepOnly(change, ({ kind }) => kind === "begun");
     const open = this.#open.get(member);
     open?.delete(step);
@@ -157,7 +177,10 @@ export class HealthLog {
     for (const { change: read } of open ?? []) if (read.change.action === "read") this.#add(read, { kind: "unread" });
   }
 
-  /** The member's turn has not begun, so it still counts as serving. It goes before the members that nothing has changed. */
+  /**
+   * Record an object that was created in the first wave, ahead of its member's own wave. The member still counts as in
+   * service. If the apply stops, the next one changes this member before the untouched ones.
+   */
   #recordEarlyCreation(step: ChangeStep, findings: Findings, run: ApplyRun): void {
     const member = this.#memberOf.get(step.change);
     if (member === undefined || hasErrors(findings.diagnostics) || !hasRun(step, findings, run)) return;
@@ -189,7 +212,7 @@ export class HealthLog {
   }
 }
 
-/** The member is out of service until the apply has created what it lacks. */
+/** Whether the member is out of service until the apply has created its missing objects. */
 function isBeingBuilt(member: AssessedMember): boolean {
   return member.work === "builds" && !isServing(member);
 }
@@ -203,7 +226,10 @@ function hasRun(step: ChangeStep, { effects }: Findings, run: ApplyRun): boolean
   return effects.length > 0 || !run.isStopping();
 }
 
-/** Undefined for a failed condition, which the check results have already. */
+/**
+ * The health record for a failed step. Undefined if none is needed: for a read, for a deposed object, and for a failed
+ * condition, which the state's check results already record.
+ */
 async function failedChange(step: ChangeStep, { effects }: Findings, run: ApplyRun): Promise<HealthRecord | undefined> {
   if (step.kind === "destroy") return step.deposedKey === undefined ? { kind: "failedDeletion" } : undefined;
   if (step.kind !== "apply" || step.change.change.action === "read") return undefined;

@@ -12,7 +12,10 @@ import { isChange } from "../../../walk/apply/change-tally.js";
 import { storedValue } from "../../../walk/stored-values.js";
 import { fillUnknowns } from "./fill-unknowns.js";
 
-/** A health check sees the objects that are there. Members see the later ones as planned, as far as the plan knows them. */
+/**
+ * What a reference to a resource instance of a later wave evaluates to. Health checks see the `present` object. Changes
+ * see the `planned` object, with present values in place of unknown ones.
+ */
 export type View = "present" | "planned";
 
 interface InstanceValue {
@@ -21,7 +24,10 @@ interface InstanceValue {
   readonly value: Value | LazyValue;
 }
 
-/** The values of the instances that an apply changes. A block that is expanded again starts from the prior state, and needs them. */
+/**
+ * Keeps the values of the resource instances that a rollout changes. Each phase may expand a block's `count` or
+ * `for_each` again, which resets its instances to the prior state, so their values must then be restored.
+ */
 export class InstanceValues {
   readonly #run: ApplyRun;
   readonly #pending = new Map<ResourceVertex, Set<ApplyVertex>>();
@@ -35,7 +41,10 @@ export class InstanceValues {
     for (const [block, own] of Map.groupBy(steps, ({ resource }) => resource)) this.#pending.set(block, new Set(own));
   }
 
-  /** Choose how the pending instances look to the next walk. */
+  /**
+   * Choose whether the next phase sees the present or the planned values of the instances that have not been applied
+   * yet.
+   */
   show(view: View): void {
     if (view === this.#view) return;
     this.#view = view;
@@ -43,12 +52,15 @@ export class InstanceValues {
       for (const effect of this.#effects(block, this.#pendingValues(block))) this.#run.record(effect);
   }
 
-  /** The effects that follow an expansion of `block`. */
+  /**
+   * The effects that restore the values of the instances of `block`, after its `count` or `for_each` has been expanded
+   * again.
+   */
   afterExpansion(block: ResourceVertex): readonly Effect[] {
     return this.#effects(block, [...this.#pendingValues(block), ...(this.#done.get(block) ?? [])]);
   }
 
-  /** Keep the values of a step that has run for good. */
+  /** Remember the instance values that a step has produced in its final run. */
   keep(vertex: ApplyVertex | ResourceVertex, { effects }: Findings): void {
     const block = vertex.kind === "apply" ? vertex.resource : vertex;
     if (vertex.kind === "apply") {
@@ -83,7 +95,7 @@ export class InstanceValues {
     return value;
   }
 
-  /** The object before the step. For a data source, the result of the last apply. */
+  /** The object as it is before its change is applied. For a data source, the result that the last apply stored. */
   presentValue({ change, resource }: ApplyVertex): Value | undefined {
     if (change.change.before.kind !== "null") return change.change.before;
     const current = resource.config.mode === "data" ? objectBefore(this.#run.plan.previousRunState, change) : undefined;

@@ -1,4 +1,5 @@
-// What an apply says when a rollout stops, beyond the error of the step.
+// The errors that explain why a rollout has stopped and what to do next. They are reported in addition to the error of
+// the failed step.
 
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { abridge, type Diagnostic } from "@landform/diagnostics";
@@ -10,7 +11,10 @@ import { changesAtOnce } from "../members/waves.js";
 import type { GatePhase, WavePhase } from "../timetable/phases.js";
 import type { Verdict } from "./gatekeeper.js";
 
-/** `failedChanges` are the members whose update or deletion has failed. */
+/**
+ * Advice after a wave has failed, if any is needed. `failedChanges` are the cluster members for which an update or a
+ * deletion has failed.
+ */
 export function failedWave(
   { fleet, members }: WavePhase,
   failedChanges: ReadonlySet<AssessedMember>,
@@ -31,7 +35,8 @@ export function failedGate({ fleet, next }: GatePhase, { failedMembers, hasFleet
     failedMembers.length > 0
       ? `The health check of ${namesOf(failedMembers)} has failed, so no further member was changed. The next apply starts there. If it has no change for such a member, repair that member by hand, or select it with -replace.`
       : "A check of the whole fleet has failed, so no further member was changed. Apply again when it passes. To repair one member first, select it with -target.";
-  // If the fleet's check has passed before this apply's first wave, only the changed members are likely to be down.
+  // If the cluster-wide check passed before this apply's first wave, probably only the changed members are down, so the
+  // cluster still has a quorum.
   const mayLackQuorum = failedMembers.length > 1 || (hasFleetFailed && (fleet.mayBeDown || next === fleet.waves[0]));
   return stopped(fleet, [cause, ...(mayLackQuorum ? allAtOnceAdvice(fleet) : [])]);
 }
@@ -49,7 +54,10 @@ export function missingValue({ change, resource }: ApplyVertex): Diagnostic {
   return errorAt(resource.config.range, "Value of a later member is not available", detail);
 }
 
-/** A cluster without a quorum cannot be repaired one member at a time. */
+/**
+ * Explain how to change all members at once, because a cluster that has lost its quorum cannot be repaired one member
+ * at a time.
+ */
 function allAtOnceAdvice(fleet: AssessedFleet): readonly string[] {
   if (changesAtOnce(fleet) || fleet.count < 2) return [];
   return [

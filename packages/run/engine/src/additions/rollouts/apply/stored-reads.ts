@@ -1,5 +1,6 @@
-// An ordinary apply drops the results of pending reads at its start. A rollout keeps those of its members: a gate compares
-// a check with its last result, and a member without one would pass for unfinished.
+// An ordinary apply starts by dropping the stored results of the data sources that it will read again. A rollout keeps
+// the results of its members' data sources, for two reasons: a health check's arguments are compared with its last
+// result, and a member without a result would look partly changed to the next plan.
 
 import { formatAbsResource } from "@landform/addrs";
 import type { Plan } from "@landform/plan";
@@ -24,7 +25,10 @@ export function restoreReads(
   }
 }
 
-/** The reads that are no longer declared leave the state when the wave of their member starts. */
+/**
+ * Remove from the state the data sources of this wave's members that are no longer declared. Call this when the wave
+ * starts.
+ */
 export function dropUndeclaredReads(wave: Wave, run: ApplyRun): void {
   for (const { address, provider } of undeclaredReads(wave))
     run.record({ kind: "object", in: "working", address, provider, object: undefined });

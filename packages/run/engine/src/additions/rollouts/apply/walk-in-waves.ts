@@ -15,12 +15,12 @@ import { failedGate, failedWave, notStored } from "./stop-errors.js";
 import { dropUndeclaredReads } from "./stored-reads.js";
 import { type Rolling, waveExecutor } from "./wave-executor.js";
 
-/** What the waves need from the apply around them. */
+/** What a rollout needs from the apply that runs it. */
 export interface WaveHost {
   readonly built: BuiltApplyGraph;
   readonly run: ApplyRun;
   readonly walk: (graph: Graph<Vertex>, walking: Walk<Vertex>) => Promise<void>;
-  /** Store the state as it is now. */
+  /** Write the current state to the backend. */
   readonly store: () => Promise<readonly Diagnostic[]>;
   /** False once the apply has been asked to stop. */
   readonly mayGoOn: () => boolean;
@@ -31,11 +31,14 @@ export interface WaveWalk {
   readonly walking: Walk<Vertex>;
   readonly host: WaveHost;
   readonly log: HealthLog;
-  /** Called with the index of each phase, before anything is stored for it. */
+  /** Called with the index of each phase when it starts, before the state is written for that phase. */
   readonly onPhase: (phase: number) => void;
 }
 
-/** Walk a part of the graph for each phase, and stop at the first that fails. True if all phases have ended. */
+/**
+ * Run the phases of a rollout in order, each as a walk of a part of the apply graph. Stops at the first phase that
+ * fails. Returns true if all phases have finished.
+ */
 export async function walkInWaves(
   { timetable, walking, host, log, onPhase }: WaveWalk,
   diags: DiagnosticList,
@@ -54,7 +57,7 @@ export async function walkInWaves(
     if (phase.kind === "wave" && !(await startWave(phase, host, diags))) return false;
     const cut = cutGraph(timetable, index);
     values.show(phase.kind === "gate" ? "present" : "planned");
-    // A later walk may need any provider again.
+    // Keep the providers running, because a later phase may need any of them again.
     await host.walk(cut.graph, { ...walking, execute: waveExecutor(cut, index, rolling), releasesProviders: false });
     const following = timetable.phases[index + 1];
     const hasFollowUp = following?.kind === "gate" && following.isFollowUp && following.fleet === phase.fleet;
@@ -71,7 +74,10 @@ export async function walkInWaves(
   return true;
 }
 
-/** Store the state, so that any later run finds the wave's members as begun. False if the wave must not start. */
+/**
+ * Write the state before a wave, so that even after a crash the next run knows which members may be half changed.
+ * Returns false if the wave must not start.
+ */
 async function startWave(wave: WavePhase, { run, store, mayGoOn }: WaveHost, diags: DiagnosticList): Promise<boolean> {
   const problems = await store();
   if (hasErrors(problems)) diags.add(notStored(wave, problems));

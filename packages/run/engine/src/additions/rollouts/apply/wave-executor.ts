@@ -14,20 +14,23 @@ import type { Gatekeeper, Probe } from "./gatekeeper.js";
 import type { InstanceValues } from "./instance-values.js";
 import { missingValue } from "./stop-errors.js";
 
-/** What the walks of one apply share. */
+/** What all phases of one rollout share. */
 export interface Rolling {
   readonly timetable: Timetable;
   readonly run: ApplyRun;
-  /** Takes a step as an ordinary apply does. */
+  /** Runs a step as an ordinary apply does. */
   readonly execute: Executor;
-  /** Also records what the step shows of its member's health. */
+  /**
+   * Like `execute`, but also records the step's success or failure in its member's health records. It is used for the
+   * final run of a step.
+   */
   readonly executeFinally: Executor;
   readonly values: InstanceValues;
   readonly early: EarlyArguments;
   readonly gatekeeper: Gatekeeper;
 }
 
-/** The executor for the walk of one phase. */
+/** Returns the function that runs each vertex in one phase of a rollout. */
 export function waveExecutor({ places }: CutGraph, phase: number, rolling: Rolling): Executor {
   const current = rolling.timetable.phases[phase];
   const gate = current?.kind === "gate" ? current : undefined;
@@ -68,7 +71,7 @@ async function executeEarly(vertex: ApplyVertex, execute: Executor, { early }: R
   return (await early.record(vertex)) ? execute(vertex) : { diagnostics: [missingValue(vertex)], effects: [] };
 }
 
-/** Undefined for a step that only provides a value to the health checks. */
+/** Describe `step` as a health check. Returns undefined if the step only supplies a value to the health checks. */
 function probeAt(step: Step, gate: GatePhase, phase: number): Probe | undefined {
   const { vertex, role } = step;
   if (vertex.kind !== "apply") return undefined;
@@ -78,7 +81,11 @@ function probeAt(step: Step, gate: GatePhase, phase: number): Probe | undefined 
   return { vertex, member, isEarly, isRequired: isRequired(step, gate) };
 }
 
-/** The final evaluation reports conditions and warnings. In a gate, old objects may not fit the new expressions. */
+/**
+ * Filter the findings of an evaluation that a later phase will repeat. Condition results, output changes and warnings
+ * are left to that final evaluation. During health checks (`gate`), errors are dropped too, because the old objects may
+ * not fit the new expressions.
+ */
 function provisionalValue({ diagnostics, effects }: Findings, gate: GatePhase | undefined): Findings {
   return {
     diagnostics: gate === undefined ? diagnostics.filter(({ severity }) => severity === "error") : [],
@@ -86,13 +93,19 @@ function provisionalValue({ diagnostics, effects }: Findings, gate: GatePhase | 
   };
 }
 
-/** A failure is reported in full, but no result is stored. */
+/**
+ * Filter the findings of a data source read that is not the final one. A failure is reported in full, but the result is
+ * never stored in the state.
+ */
 function provisionalRead({ diagnostics, effects }: Findings, isPending: boolean): Findings {
   if (hasErrors(diagnostics)) return { diagnostics, effects: effects.filter(({ kind }) => kind !== "object") };
   return { diagnostics: [], effects: effects.filter(({ kind }) => kind === "instanceValue" && isPending) };
 }
 
-/** A synchronous step stays synchronous, so that the walk can resolve its provider functions. */
+/**
+ * Pass the result of `step` to `next`, without turning a synchronous result into a promise. The walk can resolve a
+ * step's calls of provider functions only if the step stays synchronous.
+ */
 function andThen(
   step: Findings | Promise<Findings>,
   next: (findings: Findings) => Findings,

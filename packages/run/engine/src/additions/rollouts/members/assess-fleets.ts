@@ -8,11 +8,11 @@ import { hasRecord } from "./records-of.js";
 
 export interface AssessedFleet extends Fleet {
   readonly members: readonly AssessedMember[];
-  /** Of the parts that are missing. */
+  /** For each object or data source result that a member lacks, the reason why it is missing. */
   readonly absences: ReadonlyMap<Part, Absence>;
   /** The number of members, including those that `-target` or `-exclude` leaves out. */
   readonly count: number;
-  /** A member is damaged or unfinished, or a check of the whole fleet has failed in the last apply. */
+  /** True if a member is damaged or only partly changed, or if a cluster-wide health check failed in the last apply. */
   readonly mayBeDown: boolean;
 }
 
@@ -23,15 +23,18 @@ export interface AssessedMember extends Member {
 
 /** What the plan does to the objects of a member. */
 type Work =
-  /** It updates, replaces or destroys a part of an existing member. */
+  /** The plan updates, replaces or destroys an object of an existing member. */
   | "disturbs"
-  /** It adds a part to a member that is in service. */
+  /** The plan adds an object to a member that is in service. */
   | "extends"
-  /** It only creates the member, or the parts that the member has lost or never got. */
+  /** The plan only creates the member, or objects that the member has lost or never had. */
   | "builds"
   | "nothing";
 
-/** The fleets of `plan`, with the health of each member and the work that the plan has for it. */
+/**
+ * The clusters ("fleets") that the `rollout` rules of `plan` cover, with each member's health and the kind of change
+ * planned for it.
+ */
 export function assessFleets(plan: Plan): readonly AssessedFleet[] {
   const records = readHealthRecords(plan.previousRunState);
   return findFleets(plan.lifecycleRules ?? [], withDroppedReads(plan), plan.previousRunState).map((fleet) =>
@@ -67,7 +70,11 @@ function assess(fleet: Fleet, plan: Plan, records: HealthRecords): AssessedFleet
   return { ...fleet, members, absences, count: countMembers(fleet, plan), mayBeDown };
 }
 
-/** `isBeingBuilt` is true after a failed first apply, when no member has its later parts yet. */
+/**
+ * Classify what the plan does to a member. `isBeingBuilt` is true if some member is new or damaged, as after a failed
+ * first apply. An object that no member has yet then counts as part of building the member, and not as an addition to
+ * it.
+ */
 function workOf(member: Member, health: Health, evidence: Evidence, isBeingBuilt: boolean): Work {
   const changed = member.parts.filter(({ change }) => changesObject(change));
   if (changed.length === 0) return "nothing";

@@ -12,10 +12,13 @@ import {
 } from "@landform/cty";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 
-/** Names and indexes. */
+/** A path into an object, as attribute names, map keys and list indexes. */
 export type Path = readonly string[];
 
-/** Whether a new value that the plan knows causes the change. Otherwise it only follows another object's change. */
+/**
+ * Whether a new value that is known at plan time causes the change. False if only unknown values cause it, such as the
+ * ID of another object that is being replaced.
+ */
 export function hasKnownCause({ change: { action, before, after }, requiredReplace }: ResourceInstanceChange): boolean {
   const forcing = new Set(requiredReplace.map(([first]) => first?.kind === "attribute" && first.name));
   return findDifferences({ before, after, config: dynamicNull }).some(
@@ -23,7 +26,7 @@ export function hasKnownCause({ change: { action, before, after }, requiredRepla
   );
 }
 
-/** The same place in the old object, the planned one and the configuration. */
+/** The values at one path in the old object, in the planned object and in the configuration. */
 interface Sides {
   readonly before: Value;
   readonly after: Value;
@@ -36,10 +39,14 @@ export interface Difference {
   readonly isKnown: boolean;
 }
 
-/** The innermost places that change. */
+/**
+ * List the deepest paths at which the planned value differs from the old one. A set or a secret value is compared as a
+ * whole.
+ */
 export function findDifferences(sides: Sides, path: Path = []): readonly Difference[] {
   const { before, config } = sides;
-  // An unknown value that the configuration does not set is computed, and changes by itself.
+  // An unknown value that the configuration does not set is computed by the provider, so it is not a change that the
+  // user asked for.
   if (sides.after.kind === "unknown" && config.kind === "null") return [];
   const after = sides.after.kind === "unknown" ? config : sides.after;
   if (rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(after).value)) return [];
@@ -53,7 +60,10 @@ export function findDifferences(sides: Sides, path: Path = []): readonly Differe
   });
 }
 
-/** Undefined for a primitive, and for a set, whose elements have no keys. */
+/**
+ * The elements or attributes of a value, by key or index. Undefined for a null, unknown or primitive value, and for a
+ * set, whose elements have no keys.
+ */
 export function partsOf(marked: Value): ReadonlyMap<string, Value> | undefined {
   const { value } = withoutMarks(marked);
   if (value.kind !== "known") return undefined;

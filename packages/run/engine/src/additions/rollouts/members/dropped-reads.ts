@@ -4,8 +4,11 @@ import { noBytes } from "@landform/diagnostics";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 
 /**
- * The changes of `plan`, and a deletion for each stored read that is no longer declared. A plan drops those silently, but a
- * leaving member must keep them until its wave, or a revert would take it for unfinished.
+ * The changes of `plan`, plus a `delete` for each data source instance that is in the state but no longer declared.
+ *
+ * A plan drops such results without listing a change. But a cluster member that is being removed must keep them until
+ * its own wave. If the rollout stopped earlier and was reverted, the missing results would make the member look partly
+ * changed.
  */
 export function withDroppedReads({ changes, previousRunState, priorState }: Plan): readonly ResourceInstanceChange[] {
   const reads = changes.filter(({ change }) => change.action === "read");

@@ -1,11 +1,15 @@
-// A provider may store the new values although its update has failed. The next plan then has no change for the object.
+// A provider may store the new values even though its update has failed. The next plan then shows no change for the
+// object, so a failed update is recorded in the state.
 
 import { createHash } from "node:crypto";
 import { dynamicNull, type Value, valueToJson, withoutMarksDeep } from "@landform/cty";
 import type { Change, FailedUpdate } from "@landform/plan";
 import { findDifferences, type Path, partsOf } from "./differences.js";
 
-/** `config` has the final arguments, which stand in for what the plan did not know. */
+/**
+ * Build the state's record of a failed update: the paths that were to change, and a digest of their old values.
+ * `config` has the arguments at apply time, which fill in the values that were unknown in the plan.
+ */
 export function describeFailedUpdate({ before, after }: Change, config: Value | undefined): FailedUpdate {
   const differences = findDifferences({ before, after, config: config ?? dynamicNull });
   const paths = differences.filter(({ isHidden }) => !isHidden).map(({ path }) => path);
@@ -13,7 +17,10 @@ export function describeFailedUpdate({ before, after }: Change, config: Value | 
   return { kind: "failedUpdate", paths, digest: digestOf(before, paths), changesHidden };
 }
 
-/** `object` is the refreshed one. A hidden value has no digest, so its change counts as made. */
+/**
+ * Whether a failed update may have changed the object anyway, judging by the refreshed `object`. The record has no
+ * digest of secret values, so an update of one is assumed to have taken effect.
+ */
 export function mayHaveTakenEffect({ paths, digest, changesHidden }: FailedUpdate, object: Value): boolean {
   return changesHidden || digestOf(object, paths) !== digest;
 }

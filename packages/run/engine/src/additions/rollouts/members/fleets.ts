@@ -11,47 +11,64 @@ import type { LifecycleRule, ResourceInstanceChange } from "@landform/plan";
 import type { State } from "@landform/state";
 import { blockNameOf } from "../../common/changed-blocks.js";
 
-/** What one rule with `rollout` covers in a plan. */
+/**
+ * The cluster that one `lifecycle` rule with `rollout` covers in a plan, such as all instances of `aws_instance.node`.
+ */
 export interface Fleet {
   readonly rule: LifecycleRule;
   readonly size: number;
-  /** In the order of their addresses. Those that do not change are included. */
+  /** The cluster's members in address order, including the members that do not change. */
   readonly members: readonly Member[];
-  /** The pending reads of the listed data sources that belong to no member. */
+  /**
+   * The cluster-wide health checks: planned reads of the data sources in `rollout_with` that belong to no single
+   * member.
+   */
   readonly checks: readonly ResourceInstanceChange[];
-  /** The listed objects whose key several members have. */
+  /**
+   * The objects in `rollout_with` that cannot be assigned to one member, because several members have their instance
+   * key.
+   */
   readonly ambiguous: readonly ResourceInstanceChange[];
 }
 
 export interface Member {
-  /** Of the resource instance or module instance that the label matches. */
+  /**
+   * The address of the resource instance or module instance that the rule's label matches, such as
+   * `aws_instance.node[0]`.
+   */
   readonly address: string;
-  /** The keys of that address, which its siblings share. */
+  /** The instance keys in `address`. An object in `rollout_with` belongs to this member if it has the same keys. */
   readonly key: string;
   readonly parts: readonly Part[];
 }
 
-/** A planned change or read of a member, or an object of it that stays as it is. */
+/** One resource instance that belongs to a cluster member, with its planned change, which may be a read or a no-op. */
 export interface Part {
   readonly change: ResourceInstanceChange;
-  /** Matched by `rollout_with`, and not by the label. */
+  /**
+   * True if `rollout_with` matches this object, as it may a node's volume attachment. False if the rule's label matches
+   * it.
+   */
   readonly isSibling: boolean;
-  /** The name of its block, without what tells the members apart. */
+  /** The name of the object's block, which is the same for the corresponding objects of all members. */
   readonly block: string;
-  /** The keys that tell it from the member's other instances of that block. */
+  /** The instance keys that distinguish this object from the same member's other instances of the block. */
   readonly keys: string;
 }
 
 /**
- * The fleets in the order of their rules. An object belongs to the first label that matches it, or else to the first list.
- * `stored` shows the instances that a targeted plan leaves out.
+ * Group `changes` into one cluster for each rule with `rollout`, in the order of the rules. An object belongs to the
+ * first rule whose label matches it, or else to the first rule whose `rollout_with` does.
+ *
+ * `stored` is the state, which also has the instances that a targeted plan leaves out.
  */
 export function findFleets(
   rules: readonly LifecycleRule[],
   changes: readonly ResourceInstanceChange[],
   stored?: State,
 ): readonly Fleet[] {
-  // The data source of a `check` block stops nothing, and is read when all else is done.
+  // A data source inside a `check` block cannot be a health check: it is read last, and its failure does not stop an
+  // apply.
   const free = new Set(changes.filter(({ reason }) => reason !== "read_because_check_nested"));
   const labelled = rules.flatMap((rule) =>
     rule.rollout === undefined ? [] : [{ rule, ...rule.rollout, members: takeMembers(rule.pattern, free) }],
@@ -80,7 +97,11 @@ export function findFleets(
   });
 }
 
-/** The address of the member of which a label makes `address` a part. A data source is never a member by itself. */
+/**
+ * The address of the cluster member that contains `address`, under a rule with this `label`. For the label
+ * `module.node`, the member of `module.node[0].aws_instance.vm` is `module.node[0]`. Undefined if the label does not
+ * match, or names a data source.
+ */
 export function memberAddress(label: AddressPattern, address: AbsResourceInstance): string | undefined {
   const steps = matchedSteps(label, address);
   if (steps === 0) return undefined;
@@ -93,7 +114,7 @@ export function changesObject({ address, change: { action } }: ResourceInstanceC
   return address.resource.mode === "managed" && action !== "no-op" && action !== "forget";
 }
 
-/** Whether the change may take a present object out of service. */
+/** Whether the change updates, replaces or destroys an existing object, and so may take it out of service. */
 export function disturbsObject(change: ResourceInstanceChange): boolean {
   return changesObject(change) && change.change.action !== "create";
 }
@@ -106,7 +127,7 @@ interface GrowingMember extends Member {
   readonly parts: Part[];
 }
 
-/** Move the changes that `label` matches from `free` into members. */
+/** Group the changes that `label` matches into cluster members, and remove those changes from `free`. */
 function takeMembers(label: AddressPattern, free: Set<ResourceInstanceChange>): readonly GrowingMember[] {
   const members = new Map<string, GrowingMember>();
   for (const change of free) {
@@ -122,12 +143,18 @@ function takeMembers(label: AddressPattern, free: Set<ResourceInstanceChange>): 
   return [...members.values()];
 }
 
-/** The name of an address's block, without the first `steps`. */
+/**
+ * The block name in an address, without its first `steps` parts. With one step, `module.node[0].aws_instance.vm` gives
+ * `aws_instance.vm`.
+ */
 export function blockIn({ module, resource }: AbsResourceInstance, steps: number): string {
   return [...module.map(({ name }) => name), formatResource(resource)].slice(steps).join(".");
 }
 
-/** The keys of some steps of an address, as one text. The index `0` equals the key `"0"`. */
+/**
+ * The instance keys in parts `from` to `to` of an address, as one string for comparison. Each module call is a part,
+ * and so is the resource. The index `0` equals the key `"0"`.
+ */
 export function keysIn(address: AbsResourceInstance, from: number, to?: number): string {
   const steps = [...address.module, address].slice(from, to);
   return JSON.stringify(steps.flatMap(({ key }) => (key === undefined ? [] : String(key))));

@@ -5,24 +5,29 @@ import { changesObject, disturbsObject, type Member, type Part } from "./fleets.
 import type { Absence } from "./missing-parts.js";
 import { hasRecord, recordsOf } from "./records-of.js";
 
-/** What the state shows of a member. It decides the order, and which checks guard a wave, but never the size of a wave. */
+/**
+ * A cluster member's health, as far as the state shows it. Health decides the order of the members and which checks run
+ * before a wave, but never how many members a wave may change.
+ */
 export interface Health {
-  /** What the plan shows. */
+  /** The label that the plan prints for the member, such as `damaged` or `new`. */
   readonly kind: HealthKind;
   /**
-   * - `interrupted`: an apply has begun to change the member, and has not brought it back.
-   * - `suspect`: it may be down for another reason, or does not exist yet.
-   * - `unconfirmed`: it counts as serving, but an apply has changed it without its other parts.
-   * - `serving`: nothing speaks against it, or a check has passed in spite of that.
+   * Whether the member is believed to be in service:
+   *
+   * - `interrupted`: an earlier apply began to change the member, and did not finish.
+   * - `suspect`: the member may be down for another reason, such as a tainted object, or does not exist yet.
+   * - `unconfirmed`: the member counts as in service, but an earlier apply changed only some of its objects.
+   * - `serving`: the state shows no problem, or the member has been found in service despite the problem.
    */
   readonly service: "interrupted" | "suspect" | "unconfirmed" | "serving";
 }
 
-/** What the health of a fleet's members is computed from. */
+/** The inputs from which the health of a cluster's members is computed. */
 export interface Evidence {
   readonly plan: Pick<Plan, "priorState">;
   readonly records: HealthRecords;
-  /** Of the parts that are missing. */
+  /** For each object or data source result that a member lacks, the reason why it is missing. */
   readonly absences: ReadonlyMap<Part, Absence>;
 }
 
@@ -45,19 +50,24 @@ function serviceOf({ parts }: Member, isSuspect: boolean, { records }: Evidence)
   return has("changedAlone") ? "unconfirmed" : "serving";
 }
 
-/** Whether the member has to be built from nothing, so that a change of its siblings takes nothing out of service. */
+/**
+ * Whether the plan creates all objects of the member that the rule's label matches. The member is then not running yet,
+ * so changing its objects in `rollout_with` takes nothing out of service.
+ */
 export function isNew(member: Member, { absences }: Evidence): boolean {
   const own = ownParts(member);
   if (own.length === 0 || own.some(({ change }) => change.change.action !== "create")) return false;
-  // The label may match a local file that a fresh checkout lacks. A sibling with a new value of its own is then what serves.
+  // Exception: the label may match a `local_file`, which every member lacks in a fresh checkout. If the plan also
+  // changes an existing object of the member to a new known value, that object is the running service, so the member is
+  // not new.
   const isLostByAll = own.every((part) => absences.get(part) === "lostByAll");
   return !(isLostByAll && member.parts.some(({ change }) => disturbsObject(change) && hasKnownCause(change)));
 }
 
-/** Something about one part that speaks against its member. */
+/** A sign, in one of a member's objects, that the member may be down. A tainted object is an example. */
 interface Symptom {
   readonly kind: "damaged" | "unfinished";
-  /** The member has been found in service since. */
+  /** True if the member has since been found in service despite this sign. */
   readonly isOutdated: boolean;
 }
 
@@ -85,7 +95,7 @@ function symptomsOf(part: Part, { plan, records, absences }: Evidence): readonly
   return kinds.map((kind) => ({ kind, isOutdated: hasRecord(change, "serving", records) }));
 }
 
-/** The managed objects that the label matches. */
+/** The member's managed objects that the rule's label matches, without those from `rollout_with`. */
 function ownParts({ parts }: Member): readonly Part[] {
   return parts.filter(({ isSibling, change }) => !isSibling && change.address.resource.mode === "managed");
 }

@@ -1,22 +1,23 @@
-// A plan has no entry for the objects that `-target` or `-exclude` leaves out, so only the state shows them.
+// A plan has no entry for the objects that `-target` or `-exclude` leaves out, so these functions find them in the
+// state.
 
 import { type AbsResourceInstance, formatAbsResourceInstance, matchedSteps } from "@landform/addrs";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
 import { type Fleet, keysIn, type Member, memberAddress } from "./fleets.js";
 
-/** Whether the plan has seen all objects. */
+/** Whether the plan covers all objects, because it was made without `-target` and `-exclude`. */
 export function isComplete({ targets, excludes }: Plan): boolean {
   return targets.length + excludes.length === 0;
 }
 
-/** The number of members, including those that the plan leaves out. */
+/** The number of a cluster's members, including those that `-target` or `-exclude` leaves out of the plan. */
 export function countMembers({ rule, members }: Fleet, plan: Plan): number {
   const others = leftOutObjects(plan).flatMap((address) => memberAddress(rule.pattern, address) ?? []);
   return new Set([...others, ...members.map(({ address }) => address)]).size;
 }
 
-/** The members of which the plan has some objects, but not all. */
+/** The cluster members of which `-target` or `-exclude` selects some objects, but not all. */
 export function partlySelected({ rule, members }: Fleet, plan: Plan): readonly Member[] {
   const objects = leftOutObjects(plan);
   const addresses = new Set(objects.map((address) => memberAddress(rule.pattern, address)));

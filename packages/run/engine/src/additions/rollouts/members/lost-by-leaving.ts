@@ -1,4 +1,5 @@
-// A plan has no change for a vanished object of a member that leaves. If a revert keeps that member, it lacks the object.
+// If a cluster member is being removed and one of its objects has already vanished, the plan has no change for that
+// object. The loss must still be recorded, because the user may revert the removal and keep the member.
 
 import {
   type AbsResourceInstance,
@@ -12,7 +13,10 @@ import type { AssessedFleet } from "./assess-fleets.js";
 import { blockIn } from "./fleets.js";
 import { managedObjects } from "./left-out.js";
 
-/** The addresses of the objects that all members have lost, and that the plan does not create again. */
+/**
+ * The addresses of the objects that have vanished from every member, such as local files in a fresh checkout, and for
+ * which the plan has no change.
+ */
 export function lostByLeavingMembers({ rule, absences }: AssessedFleet, plan: Plan): readonly string[] {
   const blocks = new Set([...absences].filter(([, absence]) => absence === "lostByAll").map(([{ block }]) => block));
   const blockOf = (address: AbsResourceInstance) => {

@@ -3,26 +3,32 @@ import { objectBefore } from "../../../graph/ordering/object-before.js";
 import type { Member, Part } from "./fleets.js";
 import { hasRecord } from "./records-of.js";
 
-/** Why an object, or the stored result of a read, is not there. Only the first two speak against the member. */
+/**
+ * Why a cluster member's object, or a data source's stored result, is missing. Only `lost` and `lacking` suggest that
+ * the member is down.
+ */
 export type Absence =
-  /** It has vanished, and other members still have theirs. */
+  /** The object has vanished, while other members still have theirs. */
   | "lost"
-  /** Other members have it, so this member's change has not ended. Release 0.10 dropped a member's reads to say so. */
+  /**
+   * Other members have the object, so an earlier change of this member did not finish. Release 0.10 marked an
+   * unfinished member by removing its data source results.
+   */
   | "lacking"
-  /** It has vanished, and no member has one left, as with a local file in a fresh checkout. */
+  /** The object has vanished from every member, as a local file does in a fresh checkout. */
   | "lostByAll"
-  /** No member has one yet, so its block has only been added. */
+  /** No member has the object yet, so its block is new in the configuration. */
   | "added"
-  /** A stopped rollout has recorded that the member was in service without it. */
+  /** An earlier rollout, which then stopped, recorded that the member was in service without the object. */
   | "excused";
 
-/** Whether the apply creates the part, or reads it without an earlier result. */
+/** Whether the plan creates this object, or reads this data source while the state has no earlier result for it. */
 export function isMissing({ change }: Part, { previousRunState }: Pick<Plan, "previousRunState">): boolean {
   const { action } = change.change;
   return action === "create" || (action === "read" && objectBefore(previousRunState, change) === undefined);
 }
 
-/** The absence of each missing part of `members`, which are compared with each other. */
+/** Find out why each missing object of `members` is missing, by comparing the members with each other. */
 export function findAbsences(
   members: readonly Member[],
   plan: Pick<Plan, "previousRunState">,

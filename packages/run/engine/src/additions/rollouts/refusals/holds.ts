@@ -1,4 +1,5 @@
-// After a failed update or deletion, a member may be down while the plan has neither a change nor a check for it.
+// After a failed update or deletion, a cluster member may be down while the next plan has neither a change nor a health
+// check for it. Such a member is "stuck", and the rollout must not take further members down.
 
 import { formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
@@ -16,7 +17,10 @@ import { recordsOf } from "../members/records-of.js";
 import { changesAtOnce } from "../members/waves.js";
 import { unreadBlocks } from "./unread-checks.js";
 
-/** An object whose failed change may have taken its member out of service, which nothing in the plan would show. */
+/**
+ * An object whose last change failed and may have taken its cluster member out of service. The plan neither retries the
+ * change nor checks the member.
+ */
 export interface StuckPart {
   readonly member: AssessedMember;
   readonly part: Part;
@@ -24,13 +28,17 @@ export interface StuckPart {
 
 type Context = Pick<OperationContext, "config" | "dialect">;
 
-/** An error if the plan disturbs others beside a stuck member, and otherwise a warning until a person confirms it. */
+/**
+ * Report the members that may be down after a failed change. The result is an error if the plan would change other
+ * existing members. Otherwise it is a warning, until the user confirms with `-target` that the member works.
+ */
 export function findHold(fleet: AssessedFleet, plan: Plan, context: Context): Diagnostic | undefined {
   const all = stuckParts(fleet, plan, context.config);
   const isNamed = ({ change }: Part) => isNamedByTarget(change.address, plan);
   const unconfirmed = all.filter(({ part }) => !isNamed(part));
   const others = changesAtOnce(fleet) ? [] : fleet.members.filter((each) => isDisturbed(each) && !isInterrupted(each));
-  // A target on the whole fleet confirms nothing. One on the stuck member may also select a seed that it depends on.
+  // Only a `-target` that names the failed object and no other changing member confirms that it works. Such a target
+  // may also pull in a dependency, like a seed node, which is allowed because the target does not name it.
   const isHeld = unconfirmed.length > 0 ? others.length > 0 : others.some(({ parts }) => parts.some(isNamed));
   if (isHeld && all.length > 0)
     return errorAt(undefined, `Rollout of ${fleet.rule.pattern.text} is held`, describeStuck(all, context));
@@ -38,7 +46,10 @@ export function findHold(fleet: AssessedFleet, plan: Plan, context: Context): Di
   return error && { ...error, severity: "warning" };
 }
 
-/** The error with which an apply ends while a member is stuck, so that a retry does not pass for a success. */
+/**
+ * The error that ends an apply while a member may still be down after an earlier failed change. Without it, a retry
+ * that does nothing for the member would look like a success.
+ */
 export function unconfirmedMembers(fleet: AssessedFleet, plan: Plan, context: Context): Diagnostic | undefined {
   const stuck = stuckParts(fleet, plan, context.config).filter(
     ({ part }) => !isNamedByTarget(part.change.address, plan),
@@ -68,18 +79,22 @@ export function stuckParts(fleet: AssessedFleet, plan: Plan, root: ModuleNode): 
     .flatMap((member) => member.parts.filter(isStuck).map((part) => ({ member, part })));
 }
 
-/** A listed data source that planning has read shows that the members work. */
+/** Whether a data source in `rollout_with` was read successfully during planning, which shows that the members work. */
 function hasPassedChecks(fleet: AssessedFleet, plan: Plan, root: ModuleNode): boolean {
   return plan.targets.length + plan.excludes.length === 0 && unreadBlocks(fleet, plan, root).length > 0;
 }
 
 function mayHaveStopped(record: HealthRecord, { change }: Part, block: ResourceConfig | undefined): boolean {
   if (record.kind === "failedUpdate") return mayHaveTakenEffect(record, change.change.before);
-  // A refresh shows whether the provider's object is still there, but not whether a provisioner has undone another's work.
+  // A refresh shows whether the object survived a failed deletion. It does not show whether a destroy-time provisioner
+  // has stopped a service that a creation-time provisioner had started.
   return record.kind === "failedDeletion" && hasProvisioner(block, "create") && hasProvisioner(block, "destroy");
 }
 
-/** Any other new object, such as a local file, says nothing about the member. */
+/**
+ * Whether applying this change shows that its member works: it reads a data source, checks a postcondition, or runs a
+ * creation-time provisioner. Merely creating an object, such as a local file, shows nothing.
+ */
 function isPendingCheck({ change: { change } }: Part, block: ResourceConfig | undefined): boolean {
   if (change.action === "read") return true;
   if (block === undefined || change.action === "no-op") return false;
@@ -90,7 +105,11 @@ function hasProvisioner(block: ResourceConfig | undefined, when: "create" | "des
   return block?.provisioners.some((provisioner) => provisioner.when === when) === true;
 }
 
-/** A target on a sibling alone would select all instances of the blocks that it depends on. */
+/**
+ * The `-target` addresses with which the user confirms that a member works. They include the member's own address,
+ * because targeting only its `rollout_with` object would select all instances of the blocks that this object depends
+ * on.
+ */
 function targetsFor({ member, part }: StuckPart): readonly string[] {
   const siblings = part.isSibling ? member.parts.filter(({ isSibling }) => isSibling) : [];
   return [member.address, ...siblings.map(({ change }) => formatAbsResourceInstance(change.address))];

@@ -1,4 +1,4 @@
-// The plans whose apply graph cannot be walked in waves.
+// The errors for plans whose dependencies make it impossible to apply them in waves.
 
 import { formatAbsProviderConfig, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
@@ -12,7 +12,10 @@ import { inGraphOrder, type Step } from "../timetable/steps.js";
 import type { Timetable } from "../timetable/timetable.js";
 import { refusal } from "./refusal.js";
 
-/** The first conflict between the waves and the graph's order. Later ones mostly follow from it. */
+/**
+ * An error for the first step whose dependencies contradict the order of the waves. Further conflicts are not reported,
+ * because they mostly follow from the first.
+ */
 export function findConflict({ steps, phases }: Timetable): Diagnostic | undefined {
   for (const step of steps) {
     const { kind } = step.role;
@@ -23,7 +26,10 @@ export function findConflict({ steps, phases }: Timetable): Diagnostic | undefin
   return undefined;
 }
 
-/** A block outside every fleet that depends on members would have all its instances change at once. */
+/**
+ * An error for each block that depends on cluster members, is in no rollout itself, and has several existing instances
+ * that would all change at once.
+ */
 export function unlistedDependents({ steps, phases }: Timetable, fleets: readonly Fleet[]): readonly Diagnostic[] {
   const inFleets = new Set(
     fleets.flatMap(({ members }) => members.flatMap(({ parts }) => parts.map(({ change }) => change))),
@@ -45,7 +51,10 @@ export function unlistedDependents({ steps, phases }: Timetable, fleets: readonl
   );
 }
 
-/** A member can do without the later ones of its fleet, but not without their names, or the members of a later fleet. */
+/**
+ * An error if a member's step must wait for a later wave. A member may depend on later members of its own cluster. It
+ * may not reuse a name that one of them still has, or depend on a cluster whose rollout comes later.
+ */
 function memberConflict({ vertex, phase, dependencies }: Step, phases: readonly Phase[]): Diagnostic | undefined {
   const fleet = phases[phase]?.fleet;
   if (vertex.kind !== "apply" || fleet === undefined) return undefined;
@@ -68,7 +77,7 @@ function dependsOnLater(name: string, { rule }: Fleet): string {
   return `${name} depends on the rollout of ${rule.pattern.text}, which comes later. Rollouts run in the order in which they are written: move that rule above this one.`;
 }
 
-/** A step that must come after one wave, and before an earlier one. */
+/** An error for a step outside the members that would have to run both after one wave and before an earlier wave. */
 function outsideConflict({ vertex, earliest, latest }: Step, phases: readonly Phase[]): Diagnostic | undefined {
   const [fleet, later] = [phases[latest]?.fleet, phases[earliest]?.fleet];
   if (earliest <= latest || fleet === undefined || later === undefined) return undefined;

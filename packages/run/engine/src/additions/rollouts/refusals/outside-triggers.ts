@@ -17,8 +17,8 @@ import type { RollingFleet } from "../members/waves.js";
 import { refusal } from "./refusal.js";
 
 /**
- * A replacement that something outside the member triggers is lost if the apply stops: the next plan no longer has the
- * trigger's change, and leaves the remaining members old.
+ * An error if a member's `replace_triggered_by` fires because of an object outside that member. If the rollout stopped
+ * halfway, the triggering change would be done already, so the next plan would not replace the remaining members.
  */
 export function outsideTrigger(
   fleet: RollingFleet,
@@ -50,12 +50,16 @@ export function outsideTrigger(
   return undefined;
 }
 
-/** The resource that an element of `replace_triggered_by` names for the instance `at`. No key stands for all. */
+/**
+ * The resource instance that an element of `replace_triggered_by` refers to, as seen from the instance `at`. An
+ * undefined `key` means all instances of the resource.
+ */
 function namedBy(
   expression: Expression,
   at: AbsResourceInstance,
 ): { readonly resource: string; readonly key: InstanceKey } | undefined {
-  // Only `count.index` and `each.key` can follow the first traversal.
+  // The only second reference that `replace_triggered_by` allows is `count.index` or `each.key`, as in
+  // `aws_ami.node[count.index]`.
   const [traversal, ownKey] = traversalsIn(expression);
   const subject = traversal && parseReference(traversal, new DiagnosticList())?.subject;
   if (subject?.kind !== "resource" && subject?.kind !== "resourceInstance") return undefined;

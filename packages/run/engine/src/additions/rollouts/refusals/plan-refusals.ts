@@ -1,4 +1,4 @@
-// The plans that cannot be applied in waves, whatever their graph.
+// The errors for plans that cannot be applied in waves for other reasons than the order of their dependencies.
 
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
@@ -9,7 +9,10 @@ import { disturbsObject, type Fleet, findFleets, memberAddress } from "../member
 import type { RollingFleet } from "../members/waves.js";
 import { refusal } from "./refusal.js";
 
-/** Deferred changes, doubted objects and the actions of members. */
+/**
+ * An error if the plan has something that waves do not support: deferred changes, objects whose existence is unknown
+ * until the apply, or `action` blocks that a member triggers.
+ */
 export function unsupportedFeature(fleet: RollingFleet, plan: Plan): Diagnostic | undefined {
   const [deferred] = plan.deferred;
   if (deferred !== undefined) {
@@ -33,7 +36,11 @@ export function unsupportedFeature(fleet: RollingFleet, plan: Plan): Diagnostic 
 const namesInWaves = ({ waves }: RollingFleet): readonly string[] =>
   waves.flat().flatMap(({ parts }) => parts.map(({ change }) => formatAbsResourceInstance(change.address)));
 
-/** A round taints the deferred objects whose trigger it applies. The next one would replace them together, as damaged. */
+/**
+ * An error if deferred changes would bypass a rollout. When a plan applies a `replace_triggered_by` trigger but defers
+ * the triggered objects, it taints those objects. The next plan would then treat them as damaged, and could replace
+ * them all together.
+ */
 export function taintedByRound({
   lifecycleRules = [],
   deferred,
@@ -62,7 +69,10 @@ export function ambiguousSibling(fleet: Fleet): Diagnostic | undefined {
   return refusal(fleet, detail);
 }
 
-/** One wave of an earlier fleet would change more members of `fleet` than its rule allows. */
+/**
+ * An error if the label of `fleet` also matches objects of an `earlier` rollout, whose waves could change more members
+ * of `fleet` at once than its rule allows.
+ */
 export function overlappingLabel(fleet: Fleet, earlier: readonly Fleet[]): Diagnostic | undefined {
   for (const other of earlier) {
     const changes = other.members.flatMap(({ parts }) => parts.map(({ change }) => change)).filter(disturbsObject);

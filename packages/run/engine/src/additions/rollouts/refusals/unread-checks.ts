@@ -7,7 +7,10 @@ import { blockNameOf } from "../../common/changed-blocks.js";
 import type { Fleet } from "../members/fleets.js";
 import { refusal } from "./refusal.js";
 
-/** A listed data source that was read while planning, or not at all, would guard no wave. */
+/**
+ * An error if a health check (a data source in `rollout_with`) would not be read between the waves, because it was
+ * already read during planning, is left out by `-target`, or is inside a `check` block.
+ */
 export function unreadCheck(fleet: Fleet, plan: Plan, root: ModuleNode): Diagnostic | undefined {
   const [block] = unreadBlocks(fleet, plan, root);
   if (block === undefined) return undefined;
@@ -35,14 +38,17 @@ export function unreadBlocks({ rule }: Fleet, plan: Plan, root: ModuleNode): rea
   const listed = (rule.rollout?.with ?? []).flatMap((pattern) => checksIn(pattern, root, pending));
   return listed.filter(({ address, config }) => {
     const name = formatConfigResource(address);
-    // A block without instances is turned off.
+    // A data source without instances, as with `count = 0`, is turned off on purpose and is not reported.
     return config.checkName !== undefined || (!pending.has(name) && (isSelective(plan) || stored.has(name)));
   });
 }
 
 const isSelective = ({ targets, excludes }: Plan): boolean => targets.length + excludes.length > 0;
 
-/** The data sources that `pattern` lists as health checks. A module with siblings or a pending read may have mere lookups too. */
+/**
+ * The data sources that a `rollout_with` pattern selects as health checks. If the pattern names a whole module that has
+ * managed resources or a planned read, the module's data sources may be ordinary lookups, so they are left out.
+ */
 function checksIn(pattern: AddressPattern, root: ModuleNode, pending: ReadonlySet<string>): readonly DeclaredBlock[] {
   const listed = declaredBlocks(root).filter(
     ({ address, keyTypes }) => patternCoverage(pattern, address, keyTypes) !== "none",

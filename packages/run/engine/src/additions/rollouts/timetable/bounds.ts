@@ -1,5 +1,7 @@
-// The apply graph orders whole blocks: each attachment waits for all nodes. Waves keep only the edges within a member.
-// This file finds what the remaining edges demand of the steps outside the members.
+// Computes the earliest and the latest phase of a rollout in which each step can run.
+//
+// The apply graph orders whole blocks: for example, each volume attachment waits for all nodes. A rollout drops the
+// edges between different members. The remaining edges limit when the steps outside the members can run.
 
 import { isNameWait } from "../../name-waits/connect-name-reusers.js";
 import type { GateNeed } from "./gates.js";
@@ -7,11 +9,17 @@ import { isRead } from "./roles.js";
 import { type DraftStep, noPhase, type Step } from "./steps.js";
 
 /**
- * Terraform destroys old objects before it creates or updates anything around them. Such a change can do without that
- * order, as a template does that is updated while old nodes still run. A destruction cannot, and neither can a namesake.
+ * Set `earliest` on each step: the last phase whose member changes the step has to wait for.
+ *
+ * Terraform destroys old objects before it creates or updates related ones. A creation or an update may ignore that
+ * order, so that a launch template can be updated while old nodes still run. A destruction may not, and neither may an
+ * object that reuses the name of a destroyed one.
  */
 export function setEarliestPhases(steps: readonly DraftStep[]): void {
-  /** For a member's destruction, and for a barrier that waits for some: the last of their phases. */
+  /**
+   * The phase of each member's destruction. For a barrier vertex, the last phase among the destructions that it waits
+   * for.
+   */
   const destructions = new Map<Step, number>();
   for (const step of steps) {
     const { vertex, role } = step;
@@ -31,7 +39,7 @@ export function setEarliestPhases(steps: readonly DraftStep[]): void {
   }
 }
 
-/** Needs `setEarliestPhases`. */
+/** Set `latest` on each step: the first phase that needs the step's result. Call `setEarliestPhases` first. */
 export function setLatestPhases(steps: readonly DraftStep[], gateNeeds: ReadonlyMap<Step, GateNeed>): void {
   for (const step of steps.toReversed()) {
     const need = gateNeeds.get(step);
@@ -42,7 +50,10 @@ export function setLatestPhases(steps: readonly DraftStep[], gateNeeds: Readonly
   }
 }
 
-/** An object that is destroyed late waits for the reads around it, but needs no value of them. */
+/**
+ * Whether a rollout may ignore the edge from a step to `dependency`. That is so if a destruction waits for the read of
+ * a data source, because a destruction uses no value of the read.
+ */
 export function isOptional({ vertex }: Step, dependency: Step): boolean {
   const waiting = vertex.kind === "barrier" ? vertex.precedes : vertex;
   return waiting?.kind === "destroy" && isRead(dependency.vertex);

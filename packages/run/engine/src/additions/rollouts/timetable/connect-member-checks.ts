@@ -6,7 +6,10 @@ import { callsProvider } from "../../../walk/apply/planned-operations.js";
 import { findFleets } from "../members/fleets.js";
 import { isRead } from "./roles.js";
 
-/** Read a member's listed data sources after all its changes, except those that need the result. Needs all other orders. */
+/**
+ * Add edges so that a member's health checks (its data sources in `rollout_with`) are read after all of the member's
+ * changes, except for changes that depend on the check. Run this after all other edges are added.
+ */
 export function connectMemberChecks(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
   const vertices = [...draft.vertices()].filter((vertex) => vertex.kind === "apply" || vertex.kind === "destroy");
   const steps = Map.groupBy(vertices, ({ change }) => change);

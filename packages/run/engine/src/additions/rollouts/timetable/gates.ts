@@ -5,20 +5,29 @@ import { isRead } from "./roles.js";
 import type { Step } from "./steps.js";
 
 export interface Gates {
-  /** For each gate: its health checks, and the pending reads that their arguments come from. */
+  /**
+   * For each gate (a walk between waves that only checks health): its health checks, and the data sources that must be
+   * read for their arguments.
+   */
   readonly reads: ReadonlyMap<Phase, ReadonlySet<Step>>;
-  /** The steps without which a gate cannot read, such as a provider's configuration. */
+  /** The steps that must run before a health check can be read, such as the configuration of its provider. */
   readonly needs: ReadonlyMap<Step, GateNeed>;
 }
 
-/** The first gate that waits for a step. */
+/** Says which health-check phase (gate) is the first to wait for a step. */
 export interface GateNeed {
   readonly phase: number;
-  /** The gate uses no value of the step, so it does without the step if that has to wait for later members. */
+  /**
+   * True if the health checks depend on the step without using its values, as with `depends_on`. They then do not wait
+   * for the step if it has to run after a later wave.
+   */
   readonly isOnlyOrder: boolean;
 }
 
-/** A gate sees the present objects, so it waits for no update or replacement. */
+/**
+ * Find what each gate (a health-check phase between waves) reads, and which steps it must wait for. A gate checks the
+ * objects as they are at that moment, so it never waits for an update or a replacement.
+ */
 export function findGates(steps: readonly Step[], phases: readonly Phase[], blocks: ChangedBlocks): Gates {
   const stepOf = new Map(steps.flatMap((step) => (step.vertex.kind === "apply" ? [[step.vertex.change, step]] : [])));
   const reads = new Map<Phase, ReadonlySet<Step>>();
@@ -41,12 +50,16 @@ export function findGates(steps: readonly Step[], phases: readonly Phase[], bloc
   return { reads, needs };
 }
 
-/** A gate waits for the inputs of these checks. It reads the others only if their arguments are known already. */
+/**
+ * Whether the gate must wait for the inputs of this health check. That is so for a cluster-wide check or the check of
+ * an unchanged member, unless the next wave only repairs members that may be down. Any other check is read only if its
+ * arguments are already known.
+ */
 export function isRequired({ role }: Step, { guardsRepair }: GatePhase): boolean {
   return !guardsRepair && role.kind !== "member";
 }
 
-/** The blocks whose values the arguments of `checks` come from. */
+/** The resource blocks from which the arguments of the health `checks` get their values. */
 function blocksUsedBy(checks: readonly Step[], blocks: ChangedBlocks) {
   const reads = checks.flatMap(({ vertex }): ResourceInstanceChange[] =>
     vertex.kind === "apply" ? [vertex.change] : [],
@@ -55,11 +68,14 @@ function blocksUsedBy(checks: readonly Step[], blocks: ChangedBlocks) {
   return blocks.behind([...onePerBlock].flatMap((read) => blocks.allSourcesOf(read)));
 }
 
-/** `services` are providers and ephemeral resources. */
+/**
+ * What `checks` depend on: other data sources to read, objects to create, and `services`, which are provider
+ * configurations and ephemeral resources.
+ */
 function inputsOf(checks: readonly Step[]): Record<"reads" | "newObjects" | "services", readonly Step[]> {
   const [reads, newObjects, services]: [Step[], Step[], Step[]] = [[], [], []];
   const open = new Set(checks);
-  // Iterating over the set also visits what is added meanwhile.
+  // Iterating over the set also visits the steps that the loop adds to it.
   for (const { vertex: from, dependencies } of open) {
     const isManaged = from.kind === "resource" && from.config.mode === "managed";
     for (const step of dependencies) {

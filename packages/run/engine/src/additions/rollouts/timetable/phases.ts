@@ -3,22 +3,29 @@ import { type AssessedMember, isDisturbed, isInterrupted } from "../members/asse
 import { pendingReads } from "../members/fleets.js";
 import { changesAtOnce, hasManySuspects, needsGuard, type RollingFleet, type Wave } from "../members/waves.js";
 
-/** One walk of the apply graph. */
+/** One stage of a rollout. Each phase walks a part of the apply graph. */
 export type Phase = GatePhase | WavePhase | ClosingPhase;
 
-/** Reads health checks, and stores nothing that they return. */
+/**
+ * A phase between waves that only reads health checks. Their results are not stored as data source results in the
+ * state.
+ */
 export interface GatePhase {
   readonly kind: "gate";
   readonly fleet: RollingFleet;
-  /** The wave that it guards. Empty for the gate at the end. */
+  /** The wave that starts if the checks pass. Empty for the final checks after the last wave. */
   readonly next: Wave;
-  /** The next wave changes only suspects, so a check may fail just because they are down. */
+  /**
+   * True if the next wave changes only members that may already be down. A check may then fail just because those
+   * members are down.
+   */
   readonly guardsRepair: boolean;
-  /** The members whose own checks it reads, beside those of the whole fleet. */
+  /** The members whose own health checks this phase reads, in addition to the cluster-wide checks. */
   readonly members: readonly AssessedMember[];
   /**
-   * It reads only the checks of the wave's interrupted members, and only if another member has failed in the gate before.
-   * Those members are likely to be down, so their checks could wait for a long time. Both gates are judged together.
+   * True for the second half of a gate that is split in two. It reads only the checks of the next wave's members that
+   * an earlier apply left half changed. Those members are probably down and their checks may be slow to fail, so they
+   * are read only if another member's check failed in the first half. The results of both halves are judged together.
    */
   readonly isFollowUp?: boolean;
 }
@@ -27,17 +34,23 @@ export interface WavePhase {
   readonly kind: "wave";
   readonly fleet: RollingFleet;
   readonly members: Wave;
-  /** From 1, within its fleet. */
+  /** The wave's number within its cluster's rollout, starting at 1. */
   readonly number: number;
 }
 
-/** Makes the changes that have waited for the last wave, and reads the fleet's checks for good. */
+/**
+ * The phase after a cluster's last wave. It makes the changes that had to wait for all members, and reads and stores
+ * the cluster-wide health checks.
+ */
 interface ClosingPhase {
   readonly kind: "closing";
   readonly fleet: RollingFleet;
 }
 
-/** The walks of an apply, in their order. */
+/**
+ * All phases of the apply, in order. Each cluster has its waves, with health checks between them, and then a closing
+ * phase.
+ */
 export function phasesOf(fleets: readonly RollingFleet[]): readonly Phase[] {
   return fleets.flatMap((fleet) => {
     const gates = gatesOf(fleet);
@@ -45,7 +58,7 @@ export function phasesOf(fleets: readonly RollingFleet[]): readonly Phase[] {
       ...withFollowUp(gates.get(members)),
       { kind: "wave", fleet, members, number: index + 1 },
     ]);
-    // The schedule drops from this last gate what the closing walk has just read.
+    // The final health checks. `cutGraph` leaves out those that the closing phase has just read.
     const last: GatePhase = { kind: "gate", fleet, next: [], guardsRepair: false, members: [] };
     return [...waves, { kind: "closing", fleet }, ...ifItReads(last)];
   });
@@ -55,7 +68,7 @@ export function readsOf({ fleet, members, isFollowUp }: GatePhase): readonly Res
   return [...(isFollowUp ? [] : fleet.checks), ...members.flatMap(pendingReads)];
 }
 
-/** The members that are in no wave. */
+/** The cluster members that are in no wave, because the plan does not change them. */
 export function idleMembers({ members, waves }: RollingFleet): readonly AssessedMember[] {
   const inWaves = new Set(waves.flat());
   return members.filter((member) => !inWaves.has(member));
@@ -72,10 +85,17 @@ function withFollowUp(gate: GatePhase | undefined): readonly Phase[] {
   return [...ifItReads(first), ...ifItReads({ ...gate, members, isFollowUp: true })];
 }
 
-/** All others in a cluster of nine. Without a limit, the reads would grow with the square of the fleet. */
+/**
+ * How many other members are checked before a wave: enough for all others in a cluster of nine. Without a limit, the
+ * number of reads would grow with the square of the cluster's size.
+ */
 const mostPeers = 8;
 
-/** The first gate before a repair reads all members, and so does the first before a member in service. */
+/**
+ * Choose the health checks to read before each wave. All members are checked before the first checked wave that repairs
+ * members, and again before the first wave that changes a member in service. Before other waves, only a limited number
+ * are checked.
+ */
 function gatesOf(fleet: RollingFleet): ReadonlyMap<Wave, GatePhase> {
   const gates = new Map<Wave, GatePhase>();
   if (changesAtOnce(fleet)) return gates;
@@ -86,12 +106,13 @@ function gatesOf(fleet: RollingFleet): ReadonlyMap<Wave, GatePhase> {
     const guardsRepair = !next.some(needsGuard);
     const mayTakeDown = next.some((member) => isDisturbed(member) && !isInterrupted(member));
     const followsRepair = index > 0 && next.some(isDisturbed);
-    // A member that an apply has left behind may be up again, which only its own check can show.
+    // A member that an earlier apply left half changed may be running again, which only its own health check can show.
     const mayBeBack = !mayTakeDown && next.some((member) => isDisturbed(member) && pendingReads(member).length > 0);
     if (guardsRepair && !mayBeBack && !(guardsRepairs && (mayTakeDown || followsRepair))) continue;
     const isFirst = previous?.guardsRepair !== guardsRepair;
     const peers = peersOf(fleet, index, idle, isFirst ? fleet.members.length : Math.max(mostPeers, fleet.size));
-    // The members of the wave itself show whether a check can pass before the change.
+    // Also reading the checks of the next wave's own members shows whether a check can pass at all before its member
+    // has changed.
     const readsOwn = guardsRepair || (isFirst && index < fleet.waves.length - 1);
     previous = { kind: "gate", fleet, next, guardsRepair, members: readsOwn ? [...next, ...peers] : peers };
     gates.set(next, previous);
@@ -99,7 +120,10 @@ function gatesOf(fleet: RollingFleet): ReadonlyMap<Wave, GatePhase> {
   return gates;
 }
 
-/** The members that have changed last, then those to come, then the idle ones. The wave before has just read its own. */
+/**
+ * Choose up to `most` other members to check before wave `index`: first the most recently changed, then those of later
+ * waves, then those without changes. The previous wave is left out, because it has just read its own checks.
+ */
 function peersOf(
   { waves }: RollingFleet,
   index: number,

@@ -7,23 +7,38 @@ import type { AssessedMember } from "../members/assess-fleets.js";
 import { pendingReads } from "../members/fleets.js";
 import { idleMembers, type Phase } from "./phases.js";
 
-/** What a vertex of the apply graph is to the waves. */
+/** How a rollout treats a vertex of the apply graph, which decides in which phases the vertex runs. */
 export type Role =
-  /** A step of a member, which runs in the phase of its wave, or of the first wave if it is an early creation. */
+  /**
+   * A change or read of a cluster member. It runs in the member's wave, except that `earlyCreations` run in the first
+   * wave.
+   */
   | { readonly kind: "member"; readonly member: AssessedMember; readonly phase: number }
-  /** A read of a member that is in no wave. Gates repeat it, and no wave waits for it. */
+  /**
+   * A health check of a member that has no changes. It is read repeatedly between waves, and no wave depends on its
+   * value.
+   */
   | { readonly kind: "idle"; readonly member: AssessedMember }
-  /** A cluster-wide read. Any walk may repeat it, and none before `closing` stores it. */
+  /** A cluster-wide health check. Any phase may read it, but its result is not stored before the phase `closing`. */
   | { readonly kind: "check"; readonly closing: number }
-  /** Any other step with an effect, which runs once. */
+  /** Any other step with a side effect, such as a change outside the cluster. It runs exactly once. */
   | { readonly kind: "outside" }
-  /** Only evaluates expressions, so each walk that needs its value may repeat it. */
+  /**
+   * A step that only evaluates expressions, such as a local value. Each phase that needs the value may evaluate it
+   * again.
+   */
   | { readonly kind: "value" }
-  /** Only verifies something. It runs once, and no wave waits for it if it needs later members. */
+  /**
+   * A step that only verifies something, such as a `check` block. It runs once. If it depends on members of later
+   * waves, earlier waves do not wait for it.
+   */
   | { readonly kind: "passive" }
   | { readonly kind: "barrier" };
 
-/** Returns a function that gives the role of each vertex of `graph`. The `early` creations join their fleet's first wave. */
+/**
+ * Returns a function that gives the role of each vertex of `graph`. The creations in `early` are assigned to the first
+ * wave of their cluster.
+ */
 export function findRoles(
   graph: Graph<Vertex>,
   phases: readonly Phase[],

@@ -9,13 +9,16 @@ import { type Phase, phasesOf } from "./phases.js";
 import { findRoles } from "./roles.js";
 import { type DraftStep, draftSteps, neverNeeded, noPhase, type Step } from "./steps.js";
 
-/** In which walk each vertex of an apply graph runs. A plan and its apply compute the same timetable. */
+/**
+ * Assigns each vertex of the apply graph to a phase of the rollout, such as a wave. The plan and its apply compute the
+ * same timetable.
+ */
 export interface Timetable {
   readonly phases: readonly Phase[];
-  /** Each after its dependencies. */
+  /** All steps in topological order: each step comes after its dependencies. */
   readonly steps: readonly Step[];
   readonly gates: Gates;
-  /** The creations that run before the waves of their members. */
+  /** The creations that run in the first wave, although their members belong to later waves. */
   readonly earlyCreations: ReadonlySet<ResourceInstanceChange>;
 }
 
@@ -34,8 +37,8 @@ export function makeTimetable(built: BuiltApplyGraph, fleets: readonly RollingFl
 }
 
 /**
- * An outside step runs with the first wave that needs it. If none does, it runs after the last wave of the fleet that it
- * depends on, or else as early as it can.
+ * Set the `phase` of each step. A step outside the cluster's members runs in the first phase that needs it. If no phase
+ * needs it, the step runs after the last wave of the cluster that it depends on, or else as early as possible.
  */
 function assignPhases(steps: readonly DraftStep[], phases: readonly Phase[]): void {
   const firstWave = phases.findIndex(({ kind }) => kind === "wave");
@@ -57,7 +60,10 @@ function assignPhases(steps: readonly DraftStep[], phases: readonly Phase[]): vo
   }
 }
 
-/** An old object that no member needs gone stays until something does, so that it is not missing throughout. */
+/**
+ * Delay each destruction outside the cluster that no member waits for, until the first step that does wait for it.
+ * Otherwise a replaced object would be missing during the whole rollout.
+ */
 function postponeDestructions(steps: readonly DraftStep[]): void {
   const barriers = new Map<Step, number>();
   for (const step of steps.toReversed()) {
