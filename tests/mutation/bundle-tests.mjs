@@ -1,5 +1,5 @@
-// Stryker starts a new worker for each mutant, and importing the sources one by one would take seconds each time. So this
-// script, which runs once in Stryker's sandbox, replaces each test file by the import of a bundle.
+// Importing the sources one by one would take seconds in each new worker. So this script, which runs once in Stryker's
+// sandbox, replaces each test file by a call into a bundle.
 // The sandbox has only the mutated files and the tests. Everything else is read from the repository.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -13,7 +13,16 @@ const { files, tests } = areaNamed(process.env.LANDFORM_MUTATION_AREA);
 function sourceOf(file) {
   const name = path.relative(root, file).replaceAll(path.sep, "/");
   const copy = path.join(sandbox, name);
-  return readFileSync(files.includes(name) && existsSync(copy) ? copy : file, "utf8");
+  const source = readFileSync(files.includes(name) && existsSync(copy) ? copy : file, "utf8");
+  return tests.includes(name) ? asFunction(source) : source;
+}
+
+const leadingImports = /^(?:\s*(?:\/\/.*|\/\*[^]*?\*\/|import\s[^;]*;))*/;
+
+/** A worker loads a bundle once, but must declare its tests again for each mutant. */
+function asFunction(testFile) {
+  const [imports] = leadingImports.exec(testFile);
+  return `${imports} export async function declareTests() {${testFile.slice(imports.length)}}`;
 }
 
 const sources = {
@@ -46,5 +55,7 @@ await build({
   logLevel: "error",
 });
 
-for (const [index, test] of tests.entries())
-  writeFileSync(test, `import ${JSON.stringify(path.join(sandbox, "bundles", `${index}.mjs`))};\n`);
+for (const [index, test] of tests.entries()) {
+  const bundle = JSON.stringify(path.join(sandbox, "bundles", `${index}.mjs`));
+  writeFileSync(test, `import { declareTests } from ${bundle};\nawait declareTests();\n`);
+}

@@ -55,7 +55,7 @@ export async function runArea(name, { survivors, workers }) {
     testRunner: "vitest",
     vitest: { configFile: path.join(root, "tests", "mutation", "vitest.config.mjs"), related: false },
     concurrency: workers,
-    timeoutMS: 30_000,
+    timeoutMS: 15_000,
     // The last report supplies only the mutants outside `mutate`. Stryker would not retry a constant after a test is added.
     incremental: true,
     force: true,
