@@ -17,7 +17,7 @@ function sourceOf(file) {
   return tests.includes(name) ? asFunction(source) : source;
 }
 
-const leadingImports = /^(?:\s*(?:\/\/.*|\/\*[^]*?\*\/|import\s[^;]*;))*/;
+const leadingImports = /^(?:\s*(?:\/\/[^\n]*|\/\*.*?\*\/|import\s[^;]*;))*/s;
 
 /** A worker loads a bundle once, but must declare its tests again for each mutant. */
 function asFunction(testFile) {
