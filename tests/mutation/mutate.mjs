@@ -1,11 +1,10 @@
 // Plants small bugs in the safety rules, one at a time, and lists those that no test notices.
 // Usage: npm run mutate -- [AREA...] [--survivors] [--workers N]
-import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import path from "node:path";
 import { parseArgs } from "node:util";
-import { runNpm } from "../../scripts/run-npm.ts";
 import { areaNames, root } from "./areas.mjs";
+import { installStryker } from "./install-stryker.mjs";
+import { isCaught, isMissed, printSurvivor } from "./survivors.mjs";
 
 /** The share of each area's mutants that its tests must catch. */
 const leastShare = 0.9;
@@ -26,19 +25,8 @@ Areas: ${areaNames.join(", ")}`);
   process.exit(options.help ? 0 : 1);
 }
 
-// Stryker is large, and few people need it, so it is no dependency of the repository itself.
-if (!existsSync(path.join(root, "tests", "mutation", "node_modules"))) {
-  console.error("Installing Stryker into tests/mutation/node_modules");
-  runNpm(["ci"], path.join(root, "tests", "mutation"));
-}
-const { isCaught, isMissed, mutantsOf, runArea } = await import("./run-area.mjs");
-
-const oneLine = (code) => code.replace(/\s+/g, " ").replace(/(?<=^.{100}).+/, "...");
-
-function printSurvivor({ file, location, status, original, replacement }) {
-  const note = status === "NoCoverage" ? " (no test runs this)" : "";
-  console.log(`${file}:${location.start.line}${note}\n  - ${oneLine(original)}\n  + ${oneLine(replacement)}`);
-}
+installStryker();
+const { mutantsOf, runArea } = await import("./run-area.mjs");
 
 process.chdir(root);
 const summary = [];

@@ -3,12 +3,9 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { Stryker } from "@stryker-mutator/core";
 import { areaNamed, root } from "./areas.mjs";
+import { isMissed, textAt } from "./survivors.mjs";
 
 const reportOf = (name) => path.join(root, "tests", "mutation", "reports", `${name}.json`);
-
-/** Stryker counts a mutant that makes a test hang as caught. One that breaks the test runner counts neither way. */
-export const isCaught = ({ status }) => status === "Killed" || status === "Timeout";
-export const isMissed = ({ status }) => status === "Survived" || status === "NoCoverage";
 
 /** The mutants of the area's last run, each with its `file` and the `original` text that it replaces. */
 export function mutantsOf(name) {
@@ -18,12 +15,6 @@ export function mutantsOf(name) {
     const { source = "", mutants = [] } = files[file] ?? {};
     return mutants.map((mutant) => ({ ...mutant, file, source, original: textAt(source, mutant.location) }));
   });
-}
-
-function textAt(source, { start, end }) {
-  const lines = source.split("\n").slice(start.line - 1, end.line);
-  lines.push(lines.pop().slice(0, end.column - 1));
-  return lines.join("\n").slice(start.column - 1);
 }
 
 /** The places of the last run's survivors in `file`, or all of `file` if it has changed since. */
