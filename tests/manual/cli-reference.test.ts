@@ -2,7 +2,7 @@
 import path from "node:path";
 import { expect, it } from "vitest";
 import { workspacePackages } from "../../scripts/workspace.ts";
-import { renderCliReference } from "./cli-reference.js";
+import { commandHelps, renderCliReference } from "./cli-reference.js";
 import { filesBelow, read, repository } from "./repository.js";
 
 const page = "docs/reference/cli.md";
@@ -12,6 +12,25 @@ const [introduction = ""] = read(page).split(marker);
 it("docs/reference/cli.md has the current help texts (`npm run docs:cli` updates it)", async () => {
   const text = `${introduction}${marker}\n\n${await renderCliReference()}\n`;
   await expect(text).toMatchFileSnapshot(path.join(repository, page));
+});
+
+it("a command's list and links lead to exactly the options of its help", async () => {
+  const sections = new Map(
+    (await renderCliReference())
+      .split(/^#+ /m)
+      .map((text) => [text.split("\n")[0].toLowerCase().replaceAll(" ", "-"), text]),
+  );
+  const rowsIn = (anchor) =>
+    Array.from(sections.get(anchor).matchAll(/^- `(.+?)`: (.*)$/gm), ([, flag, text]) => ({ flag, text }));
+  const sorted = (rows) => rows.toSorted((a, b) => a.flag.localeCompare(b.flag));
+  for (const { name, rows } of await commandHelps()) {
+    const anchor = name.replaceAll(" ", "-");
+    const links = sections.get(anchor).matchAll(/\[(?:`(.+?)`|[a-z ]+)\]\(#(.+?)\)/g);
+    const linked = [...links].flatMap(([, named, target]) =>
+      rowsIn(target).filter(({ flag }) => named === undefined || flag.split(/[ =]/)[0] === named),
+    );
+    expect(sorted([...rowsIn(anchor), ...linked]), name).toEqual(sorted(rows));
+  }
 });
 
 /** Set by landform or its build, not by users. */

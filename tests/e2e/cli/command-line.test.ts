@@ -73,6 +73,19 @@ describe("the command line", () => {
     expect(help).toEqual(await box.run([...argv, "-help"]));
   });
 
+  it("describes every command only for help all, and completes that word", async () => {
+    const box = sandbox();
+    expect((await box.run(["help"])).stdout).not.toContain("Execute the runs of a server");
+    expect(await box.run(["help", "all"])).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("  worker        Execute the runs of a server\n"),
+    });
+    expect((await box.run(["all"])).stderr).toContain('no command named "all"');
+    const complete = async (COMP_LINE) => (await box.run([], { env: { COMP_LINE } })).stdout.trim().split("\n").sort();
+    expect(await complete("landform help a")).toEqual(["adopt", "all", "apply"]);
+    expect(await complete("landform a")).toEqual(["adopt", "apply"]);
+  });
+
   it("knows workspaces by their old name, and says so", async () => {
     const { code, stdout, stderr } = await sandbox(files).run(["env", "list", "-no-color"], { dialect: "terraform" });
     expect(stdout).toMatch(

@@ -5,7 +5,7 @@ import { isReadOnlyMode } from "@landform/system";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import { similarCommand } from "./arguments/similar-command.js";
 import type { CommandContext } from "./command.js";
-import { renderCommandList, renderCommandsByTask, renderFamily } from "./commands/command-list.js";
+import { renderCommandList, renderCommandsByTask, renderFamily, renderFirstPage } from "./commands/command-list.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
 import { plainCommandContext } from "./plain-environment.js";
 import { refusedOption } from "./refused-options.js";
@@ -22,8 +22,12 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
   const [name, ...rest] = options.version ? ["version", ...options.rest] : options.rest;
   if (name === undefined) {
     const hasOwnName = ownNameOf(context.dialect) === "landform";
-    terminal.out(hasOwnName ? renderCommandsByTask(program) : renderCommandList(program));
+    terminal.out(hasOwnName ? renderFirstPage(program) : renderCommandList(program));
     return options.help ? 0 : 127;
+  }
+  if (name === "all" && options.help && isOwnName(program)) {
+    terminal.out(renderCommandsByTask(program));
+    return 0;
   }
   const found = commandNamed(name);
   if (found === undefined) {

@@ -2,7 +2,7 @@ import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
-import { hasFeature } from "@landform/dialect";
+import { hasFeature, isOwnName } from "@landform/dialect";
 import type { EmbeddedProvider } from "@landform/installer";
 import { homeDirectory, landformVersion, mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import { environmentArguments } from "./arguments/environment-arguments.js";
@@ -148,7 +148,8 @@ async function run(
   }
   if (typing === undefined) return dispatch(context, { ...options, rest });
   const { completeWords } = await import("./groups/shell.js");
-  const answers = await completeWords({ commands, words: options.rest, last: typing.last, start }, context);
+  const asksHelp = options.help && isOwnName(program);
+  const answers = await completeWords({ commands, words: options.rest, last: typing.last, start, asksHelp }, context);
   opened.out(answers.map((answer) => `${typing.format(answer)}\n`).join(""));
   return 0;
 }

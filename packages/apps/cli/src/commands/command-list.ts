@@ -2,19 +2,26 @@ import { renderUsage } from "../views/usage.js";
 import { type CommandFamily, commandNamed, commands, familyUsage, isFamily, isListed } from "./index.js";
 
 /** Every listed command, under the task that it serves. */
-const commandsByTask: Readonly<Record<string, readonly string[]>> = {
-  "Plan and apply": ["init", "plan", "apply", "destroy", "compare"],
-  "Understand a plan or a state": ["why", "show", "output", "console", "graph"],
-  "Write and check code": ["new", "fmt", "validate", "lint", "test", "uses", "moves", "drift", "lsp"],
-  "Manage the state": ["state", "workspace", "import", "adopt", "query", "refresh", "taint", "untaint", "force-unlock"],
-  "Manage providers and modules": ["providers", "modules", "get", "upgrade"],
-  "Work in a team": ["ci", "server", "worker", "migrate", "login", "logout"],
-  "Use TypeScript": ["types", "synth"],
-  "Use Terragrunt's files": ["find", "list", "hcl", "render", "stack", "backend"],
-  "About landform": ["version", "metadata"],
+export const commandsByTask: Readonly<Record<string, readonly string[]>> = {
+  Running: ["init", "plan", "apply", "destroy", "compare"],
+  Inspecting: ["why", "show", "output", "console", "graph"],
+  Code: ["new", "fmt", "validate", "lint", "test", "uses", "moves", "drift", "lsp"],
+  State: ["state", "workspace", "refresh", "taint", "untaint", "force-unlock"],
+  Importing: ["import", "adopt", "query"],
+  Packages: ["providers", "modules", "get", "upgrade"],
+  Teams: ["ci", "server", "worker", "migrate", "login", "logout"],
+  TypeScript: ["types", "synth"],
+  Terragrunt: ["find", "list", "hcl", "render", "stack", "backend"],
+  About: ["version", "metadata"],
 };
 
-const globalOptions = `Global options (before the subcommand):
+/** The commands that the first page describes. It only names the others. */
+const leadingCommands: Readonly<Record<string, readonly string[]>> = {
+  "Main commands": ["init", "validate", "plan", "apply", "destroy", "fmt", "test", "output", "state"],
+  "Main additions": ["compare", "why", "lint", "drift", "upgrade", "ci"],
+};
+
+export const globalOptions = `Global options (before the subcommand):
   -chdir=DIR      Switch to another working directory first.
   -dialect=NAME   Behave like "terraform" (1.11), "tofu" (1.12) or a release
                   of either, such as "terraform-1.14.0" or "tofu-1.9".
@@ -27,8 +34,27 @@ const globalOptions = `Global options (before the subcommand):
 `;
 
 /** What is shown when no command is named, and landform runs under its own name. */
+export function renderFirstPage(program: string): string {
+  const described = Object.values(leadingCommands).flat();
+  const column = Math.max(...Object.keys(commandsByTask).map((task) => task.length));
+  const others = Object.entries(commandsByTask)
+    .map(([task, names]) => ({ task, names: names.filter((name) => !described.includes(name)) }))
+    .filter(({ names }) => names.length > 0)
+    .map(({ task, names }) => `  ${task.padEnd(column)}  ${names.join(", ")}`);
+  const otherCommands = `Other commands, which "${program} help all" describes:\n${others.join("\n")}`;
+  return renderPage([...renderGroups(leadingCommands), otherCommands], program);
+}
+
+/** What `help all` shows. */
 export function renderCommandsByTask(program: string): string {
-  const groups = Object.entries(commandsByTask).map(([task, names]) => `${task}:\n${renderSummaries(names)}`);
+  return renderPage(renderGroups(commandsByTask), program);
+}
+
+function renderGroups(groups: Readonly<Record<string, readonly string[]>>): readonly string[] {
+  return Object.entries(groups).map(([heading, names]) => `${heading}:\n${renderSummaries(names)}`);
+}
+
+function renderPage(groups: readonly string[], program: string): string {
   return `Usage: ${program} [global options] <subcommand> [args]
 
 With -all, commands such as plan and apply run in every root module below here.

@@ -14,6 +14,8 @@ export interface CompletionRequest {
   readonly last: string;
   /** The directory in which `-root` is typed. */
   readonly start: string;
+  /** The words follow `help`, which also takes `all`. */
+  readonly asksHelp: boolean;
 }
 
 /** What the word at the cursor may become, in no order. An unknown command is answered with the known ones. */
@@ -27,7 +29,7 @@ export async function completeWords(request: CompletionRequest, context: Command
   const [name = "", ...rest] = words;
   const found = own(commands, name);
   if (found === undefined) {
-    const names = Object.keys(commands);
+    const names = [...Object.keys(commands), ...(request.asksHelp && words.length === 0 ? ["all"] : [])];
     return startingWith(last, last.startsWith("-") ? globalFlags : names);
   }
   if (!isFamily(found)) return completeArgument(found, name, rest, last, context);
