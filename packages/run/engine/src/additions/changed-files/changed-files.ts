@@ -15,8 +15,11 @@ import { expandModuleCall } from "../../walk/expand-module-call.js";
 import { recordValue } from "../../walk/walk.js";
 
 /**
- * The errors with which an apply would stop halfway because a file differs from the plan's. This evaluates what waits for
- * no step that could still write the file. It calls no provider, so the results of provider functions are unknown.
+ * Before an apply starts, find the errors that it would hit halfway because a file that a function reads has changed
+ * since the plan.
+ *
+ * This evaluates only the expressions that do not depend on a step which could still write the file. It calls no
+ * provider, so the results of provider functions are unknown.
  */
 export function changedFileErrors(
   graph: Graph<Vertex>,
@@ -53,7 +56,10 @@ function afterWritingSteps(graph: Graph<Vertex>): ReadonlySet<Vertex> {
   );
 }
 
-/** Deletions do not count, so that a replacement is refused while its old object still exists. */
+/**
+ * Whether applying `vertex` may write a file that later expressions read. A deletion does not count, so that the
+ * arguments of a replacement are checked before its old object is destroyed.
+ */
 function mayWriteFiles(vertex: Vertex): boolean {
   if (vertex.kind === "apply") return vertex.change.change.action !== "no-op";
   if (vertex.kind === "resource") return isEphemeral(vertex);
@@ -67,7 +73,8 @@ function evaluate(vertex: Vertex, run: ExpandingRun): Findings {
     case "local":
       return evaluateLocal(vertex, run);
     case "output":
-      // A root output keeps its planned value, and no output fails a destroy.
+      // Skip the outputs that cannot fail this way: a root output keeps its planned value, and an error in an output
+      // does not fail a destroy.
       if (vertex.module.path.length === 0 || run.plan.mode === "destroy") return nothingFound;
       return evaluateOutput(vertex, run, { severity: "error", before: new Map() });
     case "moduleCall":

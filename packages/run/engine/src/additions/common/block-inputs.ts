@@ -6,13 +6,19 @@ import type { BlockSchema } from "@landform/schema";
 import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
 import { type Sources, type ValueSources, withForEach } from "./value-sources.js";
 
-/** What a block reads that can differ from one round to the next. The settings of its provider do not count. */
+/**
+ * The inputs of a resource block that can differ each time it is planned: ephemeral values, and functions such as
+ * `timestamp`. The settings of its provider are not considered.
+ */
 export interface BlockInputs {
-  /** An argument that is not ignored calls a function such as `timestamp`. */
+  /** True if an argument that is not in `ignore_changes` calls a function such as `timestamp` or `uuid`. */
   readonly changesInEveryPlan: boolean;
   readonly ephemeralsInArguments: readonly ResourceVertex[];
   readonly ephemeralsInProvisioners: readonly ResourceVertex[];
-  /** Those of both lists that are read only with the block's own key, as in `ephemeral.random_password.db[each.key]`. */
+  /**
+   * The ephemeral resources from the two lists above that the block reads only with its own instance key, as in
+   * `ephemeral.random_password.db[each.key]`.
+   */
   readonly ephemeralsByOwnKey: readonly ResourceVertex[];
 }
 
@@ -55,14 +61,18 @@ function splitReferences(expressions: readonly Expression[]): Record<"byOwnKey" 
   return { byOwnKey, others: all.filter((reference) => !byOwnKey.includes(reference)) };
 }
 
-/** The parts of a reference such as `each.key`. */
+/**
+ * The names in a reference, such as `["each", "key"]` for `each.key`. Empty if the expression is not a plain reference.
+ */
 function namesIn(expression: Expression): readonly string[] {
   if (expression.kind !== "traversal") return [];
   const { root, steps } = expression.traversal;
   return [root, ...steps.map((step) => (step.kind === "attribute" ? step.name : ""))];
 }
 
-/** Includes the ephemeral blocks from which those are configured. */
+/**
+ * The ephemeral resources among the blocks that are read, plus the ephemeral resources that their own arguments read.
+ */
 function ephemeralsIn({ attributes }: Sources, sources: ValueSources): readonly ResourceVertex[] {
   const found = new Set([...attributes.keys()].filter(isEphemeral));
   for (const { module, config } of found) {
@@ -77,7 +87,9 @@ function provisionerExpressions({ provisioners, connection }: ResourceConfig): r
   return parts.flatMap((part) => (part === undefined ? [] : allExpressions(part.body)));
 }
 
-/** The arguments that a plan compares with the state. */
+/**
+ * The part of a schema that a plan compares with the state: without write-only arguments and those in `ignore_changes`.
+ */
 function comparedPart({ attributes, blockTypes }: BlockSchema, { lifecycle }: ResourceConfig): BlockSchema {
   const { ignoreChanges } = lifecycle;
   if (ignoreChanges === "all") return emptySchema;
@@ -88,7 +100,10 @@ function comparedPart({ attributes, blockTypes }: BlockSchema, { lifecycle }: Re
   };
 }
 
-/** The arguments that may take an ephemeral value. */
+/**
+ * The part of a schema that may take ephemeral values: the write-only arguments, and whatever may have some nested in
+ * it.
+ */
 function writeOnlyPart({ attributes, blockTypes }: BlockSchema): BlockSchema {
   return {
     attributes: new Map([...attributes].filter(([, each]) => each.writeOnly || each.nestedType !== undefined)),

@@ -15,9 +15,11 @@ export const blockNameOf = memoize(({ address }: ResourceInstanceChange): string
   formatConfigResource(configResourceOf(address)),
 );
 
-/** The changes of a plan, with the blocks that declare them. */
+/**
+ * An index of a plan's changes, which finds the block that declares each change and the blocks that its arguments read.
+ */
 export class ChangedBlocks {
-  /** Without those that do nothing. */
+  /** The plan's changes, without the no-ops. */
   readonly changes: readonly ResourceInstanceChange[];
   readonly sources: ValueSources;
   readonly #input: Input;
@@ -48,12 +50,18 @@ export class ChangedBlocks {
     return this.#blocks.get(blockNameOf(change));
   }
 
-  /** `block` is named by `formatConfigResource`, as are the results of `dependenciesOf`. */
+  /**
+   * The changes of all instances of a block, without the no-ops. `block` is an address without instance keys, such as
+   * `module.app.aws_instance.web`, as `dependenciesOf` returns it.
+   */
   changesOf(block: string): readonly ResourceInstanceChange[] {
     return this.#changes.get(block) ?? [];
   }
 
-  /** The instance of `block` that has the keys of `change`, and so is most likely the one that it reads. */
+  /**
+   * The instance of `block` that has the same instance keys as `change`, and so is most likely the one that `change`
+   * reads. For example, `aws_eip.ip[2]` probably reads `aws_instance.web[2]`.
+   */
   counterpartOf(change: ResourceInstanceChange, block: string): ResourceInstanceChange | undefined {
     this.#byPlace ??= new Map(
       this.#all
@@ -63,7 +71,7 @@ export class ChangedBlocks {
     return this.#byPlace.get(`${block} ${keysOf(change)}`);
   }
 
-  /** Includes `change` itself. */
+  /** All changes of the same resource type as `change`, including `change` itself, but without no-ops. */
   changesOfType(change: ResourceInstanceChange): readonly ResourceInstanceChange[] {
     return this.#changesByType.get(typeOf(change)) ?? [];
   }
@@ -77,7 +85,10 @@ export class ChangedBlocks {
     return resourceSchema(this.#input.schemas, provider.provider, address.resource)?.block ?? noSchema;
   }
 
-  /** The sources of each of these arguments, or nested blocks. */
+  /**
+   * For each argument or nested block in `names`, the resources, variables and functions that its value is computed
+   * from.
+   */
   sourcesOf(change: ResourceInstanceChange, names: readonly string[]): readonly Sources[] {
     const block = this.blockOf(change);
     if (block === undefined) return [];
@@ -98,22 +109,28 @@ export class ChangedBlocks {
     return [...this.sourcesOf(change, [...attributes.keys(), ...blockTypes.keys()]), ...this.elementSourcesOf(change)];
   }
 
-  /** The sources of `each.value`. */
+  /** What `each.value` is computed from: the resources, variables and functions in the block's `for_each`. */
   elementSourcesOf(change: ResourceInstanceChange): readonly Sources[] {
     const block = this.blockOf(change);
     return block === undefined ? [] : this.#elementSources(block);
   }
 
-  /** The blocks in `sources`, and those whose values they pass on, as a lookup does with the name of a new object. */
+  /**
+   * The blocks that `sources` read, directly or through a data source or an updated resource. For example, a data
+   * source that looks up an object by name passes on the value of the block that supplies the name.
+   */
   behind(sources: readonly Sources[]): readonly ResourceVertex[] {
     return [...new Set(blocksIn(this.withPassedOn(sources)))];
   }
 
-  /** `sources`, and the sources of the reads and updates among them. */
+  /**
+   * `sources`, plus whatever the arguments of the changing blocks among them read, recursively. The search does not go
+   * through a block that is replaced or has no change.
+   */
   withPassedOn(sources: readonly Sources[]): readonly Sources[] {
     const found = new Set(sources);
     const blocks = new Set(blocksIn(sources));
-    // Iterating over the set also visits the blocks that are added meanwhile.
+    // Iterating over the set also visits the blocks that the loop adds to it.
     for (const block of blocks) {
       const [first] = this.changesOf(formatConfigResource(block.address));
       if (first === undefined || isReplace(first.change.action)) continue;
@@ -130,12 +147,15 @@ export class ChangedBlocks {
   }
 }
 
-/** Types such as `kubernetes_secret` and `kubernetes_secret_v1` manage the same objects. */
+/**
+ * The mode and type of a resource, without a version suffix, because types such as `kubernetes_secret` and
+ * `kubernetes_secret_v1` manage the same objects.
+ */
 export function typeOf({ address: { resource } }: Pick<ResourceInstanceChange, "address">): string {
   return `${resource.mode} ${resource.type.replace(/_v\d+$/, "")}`;
 }
 
-/** The arguments or nested blocks into which `paths` lead. */
+/** The name of the top-level argument or nested block with which each of `paths` starts. */
 export function argumentsAt(paths: readonly Path[]): readonly string[] {
   return paths.flatMap(([step]) => (step?.kind === "attribute" ? [step.name] : []));
 }
@@ -144,7 +164,7 @@ export function blocksIn(sources: readonly Sources[]): readonly ResourceVertex[]
   return sources.flatMap(({ attributes }) => [...attributes.keys()]);
 }
 
-/** The keys of an instance and of its modules. */
+/** The instance keys of a resource instance and of the module instances around it, as one string for comparison. */
 function keysOf({ address }: ResourceInstanceChange): string {
   return JSON.stringify([...address.module, address].flatMap(({ key }) => key ?? []));
 }

@@ -10,11 +10,14 @@ import { acceptAdvice, listUnconfirmed } from "./list-unconfirmed.js";
 interface UpdateCheck {
   readonly cause: Unconfirmed["cause"];
   readonly read: (update: ApplyVertex) => Promise<Reading>;
-  /** Says how to repair the objects. */
+  /** Returns the paragraph of the error that tells the user how to repair the objects at `addresses`. */
   readonly explain: (addresses: readonly string[]) => string;
 }
 
-/** Read the objects of finished updates again. If some are not as planned, the state lists them and the result is one error. */
+/**
+ * Read the objects again after their updates, to check that the updates took effect. Objects that are gone or not as
+ * planned are recorded in the state as unconfirmed, and reported together in one error.
+ */
 export async function checkUpdates(
   updates: readonly ApplyVertex[],
   { cause, read, explain }: UpdateCheck,

@@ -10,8 +10,9 @@ const mostLines = 50;
 const unread: Reading = { kind: "unread" };
 
 /**
- * The reads after an apply's last change. They share one deadline, and an interrupt ends them too.
- * A call that has not returned by then is abandoned, and ends when its provider is closed.
+ * Reads objects after an apply's last change, to check that they are intact. All reads share one time limit, and also
+ * stop on an interrupt. A provider call that has not returned by then is abandoned, and ends when the provider is
+ * closed.
  */
 export class ClosingRead {
   readonly #run: ApplyRun;
@@ -21,7 +22,7 @@ export class ClosingRead {
   readonly #unreadLines = new Map<string, string>();
   readonly #end = (): void => this.#ending.abort();
 
-  /** Starts the clock. Call `close` afterwards. */
+  /** The time limit starts now. Call `close` after the last read. */
   constructor(run: ApplyRun) {
     this.#run = run;
     this.#ended = new Promise((resolve) => this.#ending.signal.addEventListener("abort", () => resolve(unread)));
@@ -29,7 +30,10 @@ export class ClosingRead {
     run.context.signal?.addEventListener("abort", this.#end);
   }
 
-  /** `prepare` runs first, within the same deadline. */
+  /**
+   * Read one object and compare it with its planned values. `prepare` runs first, for example to start the provider,
+   * and counts towards the time limit.
+   */
   async read(object: ObjectToRead, prepare?: () => Promise<void>): Promise<Reading> {
     const isStopping = (): boolean => this.#ending.signal.aborted || this.#run.isStopping();
     const attempt = async (): Promise<Reading> => {
@@ -42,7 +46,7 @@ export class ClosingRead {
     return reading;
   }
 
-  /** The result is a warning if some objects could not be read. */
+  /** Stop the timer. Returns a warning if some objects could not be read. */
   close(): readonly Diagnostic[] {
     const { signal, dialect } = this.#run.context;
     clearTimeout(this.#timer);

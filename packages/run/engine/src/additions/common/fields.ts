@@ -1,15 +1,22 @@
 import { asBool, asList, asMap, asNumber, asString, formatNumber, type Value, withoutMarks } from "@landform/cty";
 
 /**
- * The top-level attributes of an object or an identity, as text and without marks, so they must never be shown. A value
- * is null if it is null or empty, and undefined if it is unknown or a collection.
+ * The top-level attributes of an object or a resource identity, as strings for comparison. Sensitivity marks are
+ * removed, so these strings must never be shown. A null or empty value is `null`, and an unknown value or a collection
+ * is `undefined`.
  */
 export type Fields = ReadonlyMap<string, string | null | undefined>;
 
-/** The attributes of an object as JSON has them. An unknown value is undefined. */
+/**
+ * The attributes of an object as plain JavaScript data, as `JSON.parse` would return them. An unknown value is
+ * undefined.
+ */
 export type Data = Readonly<Record<string, unknown>>;
 
-/** The only nested attributes that are kept are the ID and the name of a Kubernetes object. */
+/**
+ * The attributes of a Kubernetes object's `metadata` block that identify the object. They are the only nested
+ * attributes in `Fields`.
+ */
 const metadataParts = ["uid", "name", "namespace"];
 export const uidField = "metadata.uid";
 export const metadataNameFields = ["metadata.name", "metadata.namespace"];
@@ -27,7 +34,7 @@ export function fieldsOfValue(value: Value | undefined): Fields {
   return fields;
 }
 
-/** The same for an object that is only in the state. */
+/** Like `fieldsOfValue`, but for attributes that were parsed from the state's JSON. */
 export function fieldsOfData(attributes: Data): Fields {
   const fields = new Map(Object.entries(attributes).map(([name, value]) => [name, textOfJson(value)]));
   const { metadata } = attributes;
@@ -63,13 +70,13 @@ export function isEmpty(value: unknown): boolean {
   return value === null || value === "" || (typeof value === "object" && Object.keys(value).length === 0);
 }
 
-/** Parse the attributes of a stored object. The result is empty if there are none. */
+/** Parse the JSON attributes of an object in the state. Returns an empty object if the JSON is missing or invalid. */
 export function parseObject(json: string | undefined): Data {
   try {
     const parsed: unknown = JSON.parse(json ?? "null");
     return isRecord(parsed) ? parsed : {};
   } catch {
-    // Whatever decodes the object reports that it is damaged.
+    // Invalid JSON is reported elsewhere, when the object is decoded with its schema.
     return {};
   }
 }

@@ -12,17 +12,24 @@ import { readRemote } from "./read-remote.js";
 
 export type Damage =
   | { readonly kind: "gone" }
-  /** These arguments are not as declared. `present` is the object as it was read. */
+  /**
+   * The arguments in `names` differ from the configuration. `present` is the object as the provider has just returned
+   * it.
+   */
   | { readonly kind: "differs"; readonly names: readonly string[]; readonly present: Value };
 
 export type Reading = Damage | { readonly kind: "intact" } | { readonly kind: "unread" };
 
 export interface ObjectToRead extends Pick<ApplyVertex, "resource" | "change"> {
-  /** Whether an argument may still have the value from before the apply, as it does if its update has not run. */
+  /**
+   * True if an argument may still have its value from before the apply without counting as damage, because the object's
+   * update may not have run.
+   */
   readonly mayBeAsBefore?: boolean;
   /**
-   * Set if an earlier apply found the object wrong. Only these attributes count then, or all if it was gone, and an object
-   * that cannot be compared with its block counts as unread.
+   * The attributes that an earlier apply found wrong, if it did. Only these are compared then, or all attributes if the
+   * list is empty because the object was gone. An object that cannot be compared with its configuration is then
+   * reported as `unread` rather than `intact`.
    */
   readonly wasWrongIn?: readonly string[];
 }
@@ -30,8 +37,10 @@ export interface ObjectToRead extends Pick<ApplyVertex, "resource" | "change"> {
 const intact: Reading = { kind: "intact" };
 
 /**
- * Read an object at the end of an apply, and compare it with the state and with its planned values. The provider then judges
- * the differences, because it alone knows which are only another way to write a value. The state does not change.
+ * Check whether an object is gone or differs from its configuration at the end of an apply. The state does not change.
+ *
+ * The object is read, and compared with the state and with its planned values. If it differs, the provider plans it
+ * again, because only the provider knows which differences are just another spelling of the same value.
  */
 export async function findDamage(step: ObjectToRead, run: ApplyRun): Promise<Reading> {
   const ignored = new DiagnosticList();
@@ -42,7 +51,7 @@ export async function findDamage(step: ObjectToRead, run: ApplyRun): Promise<Rea
   const instance = declaredInstance(step, run, ignored)?.instance;
   const present = unmarked(read.object.value);
   const { before, after: planned } = step.change.change;
-  // A new version of the provider may have dropped an attribute.
+  // Ignore the recorded attributes that a newer version of the provider no longer has.
   const wasWrongIn = step.wasWrongIn?.filter((name) => asMap(present).has(name)) ?? [];
   const undecided: Reading = step.wasWrongIn === undefined ? intact : { kind: "unread" };
   if (rawEquals(present, unmarked(planned))) return intact;
@@ -53,7 +62,8 @@ export async function findDamage(step: ObjectToRead, run: ApplyRun): Promise<Rea
     const differing = step.mayBeAsBefore
       ? differences(present, before).filter((name) => isEqualIn(name, present, planned) !== true)
       : [planned, recorded].flatMap((each) => differences(present, each));
-    // The plan may not have known the new value, and the update may have returned the old one.
+    // Also check the attributes that were wrong before and have not changed. The comparison above can miss them, if the
+    // planned value was unknown and the update returned the old one.
     const unchanged = wasWrongIn.filter((name) => before.kind === "known" && isEqualIn(name, present, before));
     const unexpected = [...differing, ...unchanged].filter(
       (name) => wasWrongIn.length === 0 || wasWrongIn.includes(name),
@@ -75,7 +85,10 @@ export function isDamage(reading: Reading): reading is Damage {
   return reading.kind === "gone" || reading.kind === "differs";
 }
 
-/** A line for a list of damaged objects. It has no values, which may be secret. */
+/**
+ * One line of an error's list of missing or changed objects. It names attributes but shows no values, which may be
+ * secret.
+ */
 export function formatDamage(address: string, damage: Damage): string {
   return `  ${address}: ${damage.kind === "gone" ? "gone" : `differs now in ${damage.names.join(", ")}`}`;
 }
@@ -85,7 +98,7 @@ function differences(present: Value, other: Value): readonly string[] {
   return [...asMap(present).keys()].filter((name) => isEqualIn(name, present, other) === false);
 }
 
-/** Undefined if an unknown value decides. */
+/** Whether the attribute `name` is equal in both objects. Undefined if that depends on an unknown value. */
 function isEqualIn(name: string, present: Value, other: Value): boolean | undefined {
   return valuesEqual(getAttribute(present, name), getAttribute(unmarked(other), name));
 }

@@ -2,19 +2,22 @@ import { asList, asMap, attributeStep, getAttribute, type Path, type Value, walk
 import { valueAt } from "../../resource/value-at.js";
 import { equalAt, unmarked } from "./object-names.js";
 
-/** One object, at four moments. */
+/** The values of one object at four points: before the apply, in the state, as just read, and as configured. */
 interface Versions {
   readonly before: Value;
-  /** In the state: as its update has returned it, if one has run. */
+  /** The value in the state. If the apply has updated the object, this is what the update returned. */
   readonly recorded: Value;
   readonly present: Value;
-  /** As a new plan would make it. */
+  /** The value that a new plan would give the object. */
   readonly declared: Value;
 }
 
 /**
- * Whether the attribute `name` is not as declared only where the object's own update has left it so, as with `timestamp()`.
- * An update also returns the values that it was not to change. It does not explain a loss among those.
+ * Whether every difference between the attribute `name` and its configuration is explained by the object's own update,
+ * and so is no damage. For example, an argument set to `timestamp()` differs again right after each update.
+ *
+ * A part that the update was not meant to change is never explained this way, even though the update's result includes
+ * it.
  */
 export function isLeftByUpdate(name: string, { before, recorded, present, declared }: Versions): boolean {
   return differingPaths(name, present, declared).every(
@@ -22,7 +25,10 @@ export function isLeftByUpdate(name: string, { before, recorded, present, declar
   );
 }
 
-/** The innermost paths, because a service changes some parts of a block by itself, such as a revision. */
+/**
+ * The deepest paths within the attribute `name` at which the two objects differ. The parts are compared separately,
+ * because a service changes some parts of a nested block by itself, such as a revision number.
+ */
 function differingPaths(name: string, present: Value, declared: Value): readonly Path[] {
   const paths: Path[] = [];
   walkValue(getAttribute(present, name), (steps, part) => {
@@ -36,7 +42,10 @@ function differingPaths(name: string, present: Value, declared: Value): readonly
   return paths;
 }
 
-/** Equal for two values whose parts can be compared in pairs. Undefined for a set, and for a value without parts. */
+/**
+ * The sorted keys of a map or object, or the length of a list. If this is equal for two values, their elements can be
+ * compared one by one. Undefined for a set or a primitive value.
+ */
 function keysOf(value: Value | undefined): string | number | undefined {
   if (value?.kind !== "known") return undefined;
   const { kind } = value.type;

@@ -1,4 +1,5 @@
-// The state lists each object that an apply finds wrong, so that the same command cannot succeed later without a repair.
+// If an apply finds that an object is gone or differs from its configuration, it lists the object in the state as
+// "unconfirmed". Otherwise running the same command again could succeed although nothing was repaired.
 
 import type { AbsResourceInstance } from "@landform/addrs";
 import { abridge } from "@landform/diagnostics";
@@ -8,7 +9,10 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 
 const mostCommands = 50;
 
-/** The attributes that an earlier apply has found wrong stay listed, unless the object is gone now. */
+/**
+ * Record in the state that the object at `address` is gone, or which of its attributes are wrong. Attributes that an
+ * earlier apply recorded stay in the list, unless the object is now gone.
+ */
 export function listUnconfirmed(
   address: AbsResourceInstance,
   cause: Unconfirmed["cause"],
@@ -20,7 +24,7 @@ export function listUnconfirmed(
   working.setRecord(address, { kind: "unconfirmed", cause, attributes });
 }
 
-/** The way out for a person who wants no repair. */
+/** The paragraph of an error that tells the user how to accept the objects as they are, instead of repairing them. */
 export function acceptAdvice(addresses: readonly string[], { plan, context }: ApplyRun): string {
   const command = `${commandFor(context.dialect.target)} state recover -discard`;
   const commands = abridge(

@@ -19,12 +19,15 @@ export interface ArgumentText {
   readonly text: string;
 }
 
-/** The known strings in an object's arguments. Maps are left out, because tags and labels identify nothing. */
+/**
+ * The known, non-empty strings in an object's arguments. Maps are left out, because tags and labels do not identify an
+ * object.
+ */
 export function argumentTexts(object: Value, schema: BlockSchema): readonly ArgumentText[] {
   return argumentsAs(textOf, object, schema);
 }
 
-/** The same with numbers, since a port or a priority can be unique too. */
+/** Like `argumentTexts`, but with numbers as well, because a port or a priority may have to be unique too. */
 export function argumentScalars(object: Value, schema: BlockSchema): readonly ArgumentText[] {
   return argumentsAs(scalarOf, object, schema);
 }
@@ -45,7 +48,10 @@ function argumentsAs(format: typeof textOf, object: Value, schema: BlockSchema):
 const nameArguments = [".name", ".filename"];
 const identifiers = ["id", "arn", "self_link"];
 
-/** The arguments by which a service knows an object: `name`, and those with which its ID ends, such as a bucket's `bucket`. */
+/**
+ * The arguments that probably are an object's name: `name`, `filename`, and any argument with which the object's ID
+ * ends, such as the `bucket` of an S3 bucket.
+ */
 export function namesOf(object: Value, schema: BlockSchema): readonly ArgumentText[] {
   const ids = identifiersOf(object).map(delimited);
   return argumentTexts(object, schema).filter(
@@ -53,12 +59,15 @@ export function namesOf(object: Value, schema: BlockSchema): readonly ArgumentTe
   );
 }
 
-/** The ID of `object`, and its longer forms such as an ARN. */
+/** The values of `id`, `arn` and `self_link`, as far as `object` has them. */
 export function identifiersOf(object: Value): readonly string[] {
   return identifiers.flatMap((name) => attributeText(object, name) ?? []);
 }
 
-/** Whether the ID of `object` is only the strings and numbers in `config`, joined. A service cannot have two such objects. */
+/**
+ * Whether the ID of `object` consists only of strings and numbers from `config`, joined by punctuation, as in
+ * `shop:reader`. The service then cannot have two objects with these arguments.
+ */
 export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): boolean {
   const id = attributeText(object, "id");
   if (id === undefined) return false;
@@ -67,12 +76,15 @@ export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): b
   return rest !== id && !/[\p{L}\p{N}]/u.test(rest);
 }
 
-/** The texts by which other objects refer to `object`. */
+/** The strings by which other objects may refer to `object`: its `id`, `arn`, `self_link` and `name`. */
 export function handlesOf(object: Value): readonly string[] {
   return [...identifiers, "name"].flatMap((name) => attributeText(object, name) || []);
 }
 
-/** Whether the ID of `object` has `name` as a part before its last, as `shop.sales` has `shop`. */
+/**
+ * Whether the ID of `object` shows that the object is inside something called `name`. For example, the schema
+ * `shop.sales` is inside `shop`.
+ */
 export function isBelow(object: Value, name: string): boolean {
   return delimited(attributeText(object, "id") ?? "")
     .slice(0, -1)
@@ -83,12 +95,15 @@ export function isInId(object: Value, text: string): boolean {
   return identifiers.some((name) => attributeText(object, name)?.includes(text));
 }
 
-/** Whether `values` are known to have another text in that place. */
+/** Whether the object `values` has a known string or number at `path` that differs from `text`. */
 export function isChangedIn(values: Value, { path, text }: ArgumentText): boolean {
   return (scalarOf(valueAt(unmarked(values), path)) ?? text) !== text;
 }
 
-/** Undefined if an unknown value decides. */
+/**
+ * Whether two objects have equal values at `path`. False if either lacks the path, and undefined if the answer depends
+ * on an unknown value.
+ */
 export function equalAt(path: Path, one: Value, other: Value): boolean | undefined {
   const [first, second] = [valueAt(unmarked(one), path), valueAt(unmarked(other), path)];
   return first !== undefined && second !== undefined && valuesEqual(first, second);

@@ -4,7 +4,10 @@ import { readStored } from "../../resource/read-stored.js";
 import { type Refreshed, refreshObject } from "../../resource/refresh.js";
 import type { ResourceInstance } from "../../resource/resource-block.js";
 
-/** Refresh an object during an apply, which has no events for that. `undefined` after an error. */
+/**
+ * Refresh an object from its provider during an apply. No progress events are emitted, because an apply's output has no
+ * "Refreshing" lines. Returns `undefined` after an error.
+ */
 export async function readAgain(
   instance: ResourceInstance,
   stored: StoredObject,

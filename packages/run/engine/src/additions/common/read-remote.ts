@@ -10,11 +10,17 @@ import { instanceBlock } from "../../walk/instance-block.js";
 import { resourceBlockFor } from "../../walk/resource-block-for.js";
 import { readAgain } from "./read-again.js";
 
-/** `removal` takes the object out of the state, if the caller records it. */
+/**
+ * The result of reading an object. If it is gone, the caller can record the effect `removal` to remove it from the
+ * state.
+ */
 type RemoteObject =
   { readonly kind: "exists"; readonly object: DecodedObject } | { readonly kind: "gone"; readonly removal: Effect };
 
-/** Read a stored object without changing the state. Undefined after an error, or if the provider's settings are unknown. */
+/**
+ * Read an object of the state from its provider, without changing the state. Returns undefined after an error, or if
+ * the provider's settings are unknown.
+ */
 export async function readRemote(
   { address, deposedKey }: DoubtedObject,
   run: ApplyRun,

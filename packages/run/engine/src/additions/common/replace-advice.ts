@@ -1,4 +1,4 @@
-// The command that replaces objects which an update could not change.
+// Builds the `apply -replace` command that errors suggest for objects which an update could not change.
 
 import { formatConfigResource } from "@landform/addrs";
 import { attributeStep } from "@landform/cty";
@@ -17,7 +17,10 @@ export function replaceCommand(addresses: readonly string[], { context }: ApplyR
   return `${commandFor(context.dialect.target)} apply ${options}`;
 }
 
-/** The indented command for `changes`. A successor that is created first needs a new name, so its random values go too. */
+/**
+ * The indented `apply -replace` command for `changes`. With `create_before_destroy` the new object needs a new name, so
+ * the command also replaces the random values that the object reads, such as a `random_id` suffix.
+ */
 export function replaceWithSuffixes(
   changes: readonly Change[],
   vertices: readonly ConfigVertex[],
@@ -33,7 +36,10 @@ export function replaceWithSuffixes(
   return `${command}\n\nThis also renews the random values that a successor needs for a free name. Check the plan for other objects that use them.`;
 }
 
-/** Of each block that `change` reads, the instance with the same keys, or else the only one. */
+/**
+ * The resource instances that `change` probably reads. From each block that it refers to, that is the instance with the
+ * same keys, or else the block's only instance.
+ */
 function objectsReadBy(change: Change, blocks: ChangedBlocks, { plan }: ApplyRun): readonly Change[] {
   return blocksIn(blocks.allSourcesOf(change)).flatMap(({ address }) => {
     const block = formatConfigResource(address);
@@ -44,7 +50,10 @@ function objectsReadBy(change: Change, blocks: ChangedBlocks, { plan }: ApplyRun
   });
 }
 
-/** A random value without `keepers` is meant to stay. */
+/**
+ * Whether the object sets `keepers`. A random value without `keepers` is meant to stay the same, so it is not suggested
+ * for replacement.
+ */
 function hasKeepers({ change }: Change): boolean {
   const keepers = valueAt(unmarked(change.after), [attributeStep("keepers")]);
   return keepers !== undefined && keepers.kind !== "null";

@@ -14,20 +14,32 @@ import type { ConfigVertex, ResourceVertex } from "../../graph/vertex.js";
 import { VertexIndex } from "../../graph/vertex-index.js";
 import { resourceSchema } from "../../providers/schemas.js";
 
-/** What some expressions may read, directly or through local values, variables and outputs. */
+/**
+ * The resources, input variables and functions that some expressions may read, directly or through local values, module
+ * variables and module outputs.
+ */
 export interface Sources {
-  /** The attributes of each block. `undefined` stands for all of them. */
+  /**
+   * For each resource block, the names of the attributes that are read. `undefined` in the set means that any attribute
+   * may be read.
+   */
   readonly attributes: ReadonlyMap<ResourceVertex, ReadonlySet<string | undefined>>;
-  /** The same reads as paths into an object, as far as the references spell them out. */
+  /**
+   * For each resource block, the full paths that are read, such as `.tags["Name"]`, as far as the references spell them
+   * out.
+   */
   readonly paths: ReadonlyMap<ResourceVertex, readonly Path[]>;
-  /** The names of the root module's variables. */
+  /** The names of the root module's input variables that are read. */
   readonly variables: ReadonlySet<string>;
   readonly functions: ReadonlySet<string>;
 }
 
 type Input = Pick<ConfigGraphInput, "config" | "schemas" | "dialect">;
 
-/** Finds where values come from, without evaluating anything. Unlike the graph, it does not count `depends_on`. */
+/**
+ * Finds what expressions read by following their references, without evaluating anything. Unlike the dependency graph,
+ * it ignores `depends_on`.
+ */
 export class ValueSources {
   readonly #vertices: readonly ConfigVertex[];
   readonly #input: Input;
@@ -41,7 +53,7 @@ export class ValueSources {
     for (const vertex of vertices) if (vertex.kind === "output") addToGroup(this.#outputs, vertex.module, vertex);
   }
 
-  /** The sources of the argument, or the nested blocks, called `name`. */
+  /** What the argument, or the nested blocks, called `name` read in a resource block. */
   ofArgument(resource: ResourceVertex, name: string): Sources {
     const search = this.#search();
     const schema = this.#schemaOf(resource);
@@ -55,7 +67,10 @@ export class ValueSources {
     return search.finish();
   }
 
-  /** The sources of everything that has an effect: blocks, conditions and the root module's outputs. */
+  /**
+   * Everything that the configuration really uses: what resources, providers, conditions and the root module's outputs
+   * read. A value that only flows into an unused local value or module output is left out.
+   */
   ofEverything(): Sources {
     const search = this.#search();
     for (const vertex of this.#vertices) {
@@ -87,7 +102,7 @@ export class ValueSources {
   }
 }
 
-/** Adds the `for_each` of their block if one of `expressions` reads `each.value`. */
+/** Returns `expressions`, plus their block's `forEach` expression if any of them reads `each.value`. */
 export function withForEach(
   expressions: readonly Expression[],
   forEach: Expression | undefined,
@@ -97,7 +112,10 @@ export function withForEach(
   return forEach !== undefined && expressions.some(readsElement) ? [...expressions, forEach] : expressions;
 }
 
-/** Whether the value of a vertex matters only if something else reads it. */
+/**
+ * Whether a variable, output or local value has no effect of its own, such as a validation, so that it matters only if
+ * something else reads it.
+ */
 function passesValueOn(vertex: ConfigVertex): boolean {
   if (vertex.kind === "variable") return vertex.config.validations.length === 0;
   if (vertex.kind === "output") return vertex.config.preconditions.length === 0;
@@ -117,7 +135,7 @@ function narrowed({ attributes, blockTypes }: BlockSchema, name: string): BlockS
   };
 }
 
-/** Collects the sources of the expressions that are added to it. */
+/** Collects the resources, variables and functions that the added expressions read. `finish` returns the result. */
 class Search {
   readonly #index: VertexIndex;
   readonly #outputs: ReadonlyMap<ModuleNode, readonly ConfigVertex[]>;
@@ -155,7 +173,7 @@ class Search {
   }
 
   finish(): Sources {
-    // Iterating over the set also visits the vertices that are added meanwhile.
+    // Iterating over the set also visits the vertices that the loop adds to it.
     for (const vertex of this.#followed) {
       if (vertex.kind === "local" || vertex.kind === "output") {
         this.addExpression(vertex.module, vertex.config.expression);
@@ -180,7 +198,10 @@ class Search {
   }
 }
 
-/** The path that a reference follows into a block's objects. It is empty if the reference may read any attribute. */
+/**
+ * The attribute path that a reference reads in a resource's objects, such as `.id` for `aws_instance.web[0].id`. Empty
+ * if the reference may read any attribute.
+ */
 function pathOf({ config }: ResourceVertex, reference: Reference, ofElement?: string): Path {
   const isRepeated = (config.count ?? config.forEach) !== undefined;
   const { subject, remaining } = reference;
@@ -194,7 +215,7 @@ function pathStepOf(step: TraversalStep): readonly PathStep[] {
   return step.kind === "index" ? [{ kind: "index", key: step.key }] : [];
 }
 
-/** For each `a[key].name` and `a[*].name` in `expression`, the name by the traversal `a`. */
+/** Finds each `a[key].name` and `a[*].name` in `expression`, and maps the traversal `a` to the attribute `name`. */
 function attributesOfElements(expression: Expression): ReadonlyMap<Traversal, string | undefined> {
   const names = new Map<Traversal, string | undefined>();
   walkExpressions(expression, (inner) => {

@@ -6,15 +6,16 @@ import { objectsOf } from "../../walk/plan/state-objects.js";
 import { blockNameOf } from "./changed-blocks.js";
 import { isChangedIn, namesOf } from "./object-names.js";
 
-/** The stored objects that a later round has yet to plan. */
+/** The changes that the plan defers to a later round, and the state that has their existing objects. */
 export interface WaitingChildren {
   readonly deferred: readonly DeferredChange[];
   readonly state: StateIndex;
 }
 
 /**
- * Whether the new `values` rename an object whose present name a waiting dependent holds. If the object stayed, the next
- * round would look for that dependent under the old name, and then fail to create it.
+ * Whether the new `values` rename `parent` while a deferred dependent still refers to its old name, as a schema does to
+ * its database. If `parent` were renamed in place, the next round would look for the dependent under the old name, miss
+ * it, and then fail to create it because it exists.
  */
 export function strandsChildren(
   parent: ResourceInstanceChange,

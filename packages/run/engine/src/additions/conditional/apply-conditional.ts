@@ -18,7 +18,10 @@ import { withReplaceAdvice } from "./substitute-updates.js";
 
 const skipped: Findings = { ...nothingFound, isSkipped: true };
 
-/** Takes the place of `applyVertex` in an apply that has conditional changes. */
+/**
+ * Run one vertex of the apply graph. This replaces `applyVertex` if the plan has conditional changes, which are
+ * replacements or creations that the apply skips if they turn out to be unnecessary.
+ */
 export async function applyScheduled(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
   const findings = await schedule.track(vertex, () => takeStep(vertex, schedule, run));
   if (vertex.kind !== "apply" || !hasErrors(findings.diagnostics)) return findings;
@@ -39,13 +42,17 @@ async function takeStep(vertex: Vertex, schedule: Schedule, run: ApplyRun): Prom
   const attempt = async () => run.providerFunctions.settle(() => schedule.execute(vertex));
   const findings = await withSecondAttempt(vertex, attempt, schedule, run);
   const possibleBlockers = schedule.overtaken.get(vertex) ?? [];
-  // A creation shares many values with its siblings, so only the new values of an update point to a collision.
+  // Suggest a collision only for a failed update, which took a new value from one of these objects. A new object shares
+  // many values with others of its type anyway, so a failed creation is no evidence.
   const mayHaveCollided =
     vertex.kind === "apply" && vertex.change.change.action === "update" && possibleBlockers.length > 0;
   return mayHaveCollided ? withReplaceAdvice(findings, possibleBlockers, "overtaken", run) : findings;
 }
 
-/** Keep or update the object if it can stay, and otherwise do as planned. */
+/**
+ * Apply a conditional change: keep or update the existing object if the final values allow that, and otherwise replace
+ * or create it as planned.
+ */
 async function applyConditional(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun): Promise<Findings> {
   if (!(await schedule.waitForJointDecision(vertex))) return skipped;
   const diags = new DiagnosticList();
@@ -78,7 +85,8 @@ async function keep(vertex: ApplyVertex, decided: InPlacePlan, schedule: Schedul
     return isSubstituteUpdate ? withReplaceAdvice(findings, [change], "substituteUpdate", run) : findings;
   if (isSubstituteUpdate)
     schedule.substituteUpdates.push({ ...update, change: { ...change, change: decided.plan.change } });
-  // The update stands in for the destruction: it may free a value that a later step takes.
+  // Only now release the steps that wait for the old object's destruction. The update takes the place of that
+  // destruction, and may have freed a value, such as a name, that one of those steps needs.
   schedule.postponed.decide(change, "keep");
   return findings;
 }
@@ -91,7 +99,8 @@ async function makeAsPlanned(vertex: ApplyVertex, schedule: Schedule, run: Apply
   if (!overwrites) return withSecondAttempt(vertex, () => applyInstance(vertex, run), schedule, run);
   const findings = await applyInstance(vertex, run);
   if (!hasErrors(findings.diagnostics)) return findings;
-  // A refused creation may return the existing object as tainted, and the next apply would destroy that.
+  // If the service rejects the creation, the provider may return the existing object as tainted. Keep that out of the
+  // state, or the next apply would destroy the object.
   const refusal = stillExists(
     formatAbsResourceInstance(change.address),
     "needs a change that the plan did not show",
@@ -103,7 +112,10 @@ async function makeAsPlanned(vertex: ApplyVertex, schedule: Schedule, run: Apply
   };
 }
 
-/** This and the next two wait as long as the step must, and resolve to false if it is skipped. */
+/**
+ * Wait until no postponed destruction holds up `vertex`. Resolves to false if the step must be skipped, as after a
+ * failure. `mayUpdate` and `mayCreate` do the same for an update and a creation.
+ */
 async function mayStart(vertex: Vertex, schedule: Schedule, run: ApplyRun): Promise<boolean> {
   if (schedule.postponed.isClear(vertex)) return true;
   if (!schedule.mayOvertake(vertex)) return schedule.waitForTurn(vertex);
@@ -136,10 +148,10 @@ async function mayCreate(vertex: ApplyVertex, schedule: Schedule, run: ApplyRun)
   return schedule.waitForPossibleBlockers(vertex, possibleBlockers, schedule.isAwaited(vertex) ? inTheWay : undefined);
 }
 
-/** The planned object, with the configuration's present values in place of the unknown ones. */
+/** The planned object, with its unknown attributes replaced by what the configuration evaluates to now. */
 async function finalValues(vertex: ApplyVertex, run: ApplyRun): Promise<Value> {
   const planned = unmarked(vertex.change.change.after);
-  // The change itself reports any errors.
+  // Ignore errors here, because applying the change evaluates the same expressions and reports them.
   const ignored = new DiagnosticList();
   const instance = declaredInstance(vertex, run, ignored)?.instance;
   const config = instance && (await evaluateConfig(instance, ignored));

@@ -21,19 +21,27 @@ import { ChangedInputs } from "./changed-inputs.js";
 type Change = ResourceInstanceChange;
 
 /**
- * Finds the old objects of conditional replacements that are in the way of another change. Each method takes the new `values`
- * of that change: the planned ones while planning, and the final ones while applying.
+ * Finds the old objects that block another change, for example because they still have a name that the change needs.
+ *
+ * An "old object" is the existing object of a conditional replacement. Terraform would have destroyed it early, but
+ * landform keeps it until it knows whether the replacement is needed.
+ *
+ * The methods take the new `values` of the other change: the planned values during a plan, and the final ones during an
+ * apply.
  */
 export class BlockingObjects {
   readonly #blocks: ChangedBlocks;
   readonly #oldObjects: readonly Change[];
   readonly #oldByType: ReadonlyMap<string, readonly Change[]>;
-  /** The old objects, by each present value that may force their replacement. */
+  /** The objects that may be replaced, indexed by the current value of each argument that may force the replacement. */
   readonly #oldByForcingValue = new Map<string, Change[]>();
   readonly #inputs: ChangedInputs;
   readonly #namesOf = memoize((each: Change) => namesOf(each.change.before, this.#blocks.schemaOf(each)));
   readonly #textsOf = memoize((each: Change) => argumentTexts(each.change.before, this.#blocks.schemaOf(each)));
-  /** The arguments by which a provider may look for the object. */
+  /**
+   * The argument values by which a provider may look the object up, joined into one string. These are the arguments
+   * that are not updated in place, and those that are part of the ID.
+   */
   readonly #searchTextOf = memoize((each: Change) =>
     this.#textsOf(each)
       .filter(({ path, text }) => !isUpdatable(path, each) || isInId(each.change.before, text))
@@ -50,18 +58,23 @@ export class BlockingObjects {
     this.#inputs = new ChangedInputs(this.#oldObjects, blocks);
   }
 
-  /** The old objects whose name or place the object of `change` takes. */
+  /**
+   * The objects awaiting a possible replacement that block a creation, because the new object takes their name or
+   * another identifying value.
+   */
   ofCreation(change: Change, values: Value): readonly Change[] {
     return (this.#oldByType.get(typeOf(change)) ?? []).filter((old) => old !== change && this.#losesPlace(old, values));
   }
 
   /**
-   * The old objects of its type that may give up a value which `change` takes. The value may be unique, which is a reason
-   * to wait for their decision, but none to replace them.
+   * The objects of the same type that await a possible replacement, and currently have a value that `change` is about
+   * to take. The value might have to be unique, like a port. That is a reason for `change` to wait until those
+   * replacements are decided, but no reason to force them.
    */
   possibleBlockersOf(change: Change, values: Value): readonly Change[] {
     const wanted = argumentScalars(values, this.#blocks.schemaOf(change));
-    // The values of its predecessor have existed beside all old objects.
+    // Ignore the values that the object, or the deleted object that it replaces, had before. They have existed
+    // alongside all the other objects, so they cause no conflict.
     const { before } = (this.#deletedPredecessor(change, wanted) ?? change).change;
     const found = wanted.flatMap((argument) => {
       const { path } = argument;
@@ -77,8 +90,9 @@ export class BlockingObjects {
   }
 
   /**
-   * The old objects of other types that may give up a forcing value which a creation newly takes. Two types can manage
-   * the same remote object, so the late deletion of the old one could remove the new one.
+   * The objects of other types that await a possible replacement, and whose replacement is forced by a value that the
+   * creation `change` is about to take. Two resource types can manage the same remote object, so deleting the old
+   * object afterwards could delete the new one.
    */
   possibleBlockersOfOtherTypes(change: Change, values: Value): readonly Change[] {
     return argumentScalars(values, this.#blocks.schemaOf(change))
@@ -88,8 +102,9 @@ export class BlockingObjects {
   }
 
   /**
-   * The old dependents that have the name which an update gives up, or whose replacement it forces.
-   * After the update, a provider might not find them any more.
+   * The objects awaiting a possible replacement that block an update. These are the dependents that refer to a name
+   * which the update changes, or whose replacement the update forces: afterwards, their provider might not find them to
+   * destroy them. An object whose name the update takes blocks it too.
    */
   ofUpdate(change: Change, values: Value): readonly Change[] {
     const names = this.#namesOf(change).filter((name) => isChangedIn(values, name));
@@ -102,7 +117,10 @@ export class BlockingObjects {
     return names.length === 0 ? dependents : [...dependents, ...this.ofCreation(change, values)];
   }
 
-  /** Whether an object that stayed would be renamed, while names may pass between the objects of its type, as in a shifted list. */
+  /**
+   * Whether keeping the object would rename it to or from the name of another object of its type. That happens when the
+   * items of a `count` list shift by one index.
+   */
   exchangesName(change: Change, values: Value): boolean {
     const others = this.#blocks.changesOfType(change);
     return this.#namesOf(change).some((name) => {
@@ -113,13 +131,19 @@ export class BlockingObjects {
     });
   }
 
-  /** Whether `values` leave the name of one of several changing `count` instances unknown, so that a shift would not show. */
+  /**
+   * Whether `change` is one of several changing `count` instances, and its name in `values` is unknown. The instance
+   * might then take a neighbour's name without `exchangesName` detecting it.
+   */
   mayHideShift(change: Change, values: Value): boolean {
     const isInList = typeof change.address.key === "number" && this.#blocks.changesOf(blockNameOf(change)).length > 1;
     return isInList && this.#namesOf(change).some(({ path }) => valueAt(unmarked(values), path)?.kind === "unknown");
   }
 
-  /** Whether an old object may name something, such as its owner, that `ofUpdate` allows to be renamed first. */
+  /**
+   * Whether the stored values of `old` may be out of date by the time it is destroyed. For example, the owner of a
+   * database may have been renamed in the meantime, which `ofUpdate` allows.
+   */
   mayBeOutdated(old: Change): boolean {
     return this.#textsOf(old).some(({ path }) => isUpdatable(path, old));
   }
@@ -128,18 +152,22 @@ export class BlockingObjects {
     const isTaken = (path: Path): boolean => equalAt(path, old.change.before, values) === true;
     const names = this.#namesOf(old).map(({ path }) => path);
     if (!names.every(isTaken)) return false;
-    // What the old object surely passes on to its own successor cannot be unique.
+    // A value that the old object's own replacement is known to keep is not being taken over. So only a value that may
+    // change in that replacement counts as a conflict.
     return old.requiredReplace.some(isTaken) || names.some((path) => mayChangeAt(path, old));
   }
 
-  /** A new object succeeds a deleted one if it takes a value that only that one has, as after a rename without `moved`. */
+  /**
+   * The deleted object that a new object replaces, as when a block is renamed without `moved`. It is recognized by a
+   * value of the new object that no other changing object of the type has.
+   */
   #deletedPredecessor(change: Change, wanted: readonly ArgumentText[]): Change | undefined {
     if (change.change.action !== "create") return undefined;
     const holders = wanted.map((argument) => this.#holdersOf(change, argument));
     return holders.flatMap((each) => (each.length === 1 ? each : [])).find((only) => only.change.action === "delete");
   }
 
-  /** The changing objects of the type of `change` that have this value now. */
+  /** The objects that currently have the value `argument`, among the changing objects of the same type as `change`. */
   #holdersOf(change: Change, argument: ArgumentText): readonly Change[] {
     if (!this.#oldByType.has(typeOf(change))) return [];
     return this.#byValue(this.#blocks.changesOfType(change)).get(valueKey(argument)) ?? [];
@@ -167,7 +195,10 @@ function mayChangeAt(path: Path, { change }: Change): boolean {
   return equalAt(path, change.before, change.after) !== true;
 }
 
-/** Whether the plan shows that the provider changes an argument in place, as with the owner of a database. */
+/**
+ * Whether the argument at `path` may change without forcing the replacement, so that the provider can update it in
+ * place. The owner of a database is an example.
+ */
 function isUpdatable(path: Path, old: Change): boolean {
   const forcing = argumentsAt(old.requiredReplace);
   return mayChangeAt(path, old) && !argumentsAt([path]).some((name) => forcing.includes(name));

@@ -18,7 +18,10 @@ import type { Sources } from "../common/value-sources.js";
 
 type Change = ResourceInstanceChange;
 
-/** One present value that forces a replacement, and where its new value comes from. */
+/**
+ * The current value (`text`) of an argument that may force the replacement of `old`, and the blocks that its new value
+ * is computed from.
+ */
 interface ForcingValue {
   readonly old: Change;
   readonly text: string;
@@ -26,8 +29,10 @@ interface ForcingValue {
 }
 
 /**
- * Finds the conditional replacements that an update forces: their forcing value holds a text that the update gives up, and is
- * made from that argument. The argument's name plays no part.
+ * Finds the conditional replacements that an update of another object is sure to force.
+ *
+ * For example, an update renames a database from `shop` to `store`, and a schema's `database` argument is `shop` and
+ * refers to that database. The match is by value and by reference, so the argument may have any name.
  */
 export class ChangedInputs {
   readonly #blocks: ChangedBlocks;
@@ -70,15 +75,20 @@ export class ChangedInputs {
   }
 }
 
-/** Takes a `delimited` text. A small number is part of many texts by chance, such as IP addresses, so it must be the whole. */
+/**
+ * Returns a test for whether a text, as `delimited` returns it, contains `part`. A small number occurs in many texts by
+ * chance, such as IP addresses, so it must equal the whole text.
+ */
 function holdsText(part: string): (text: string) => boolean {
   const wanted = delimited(part);
   return /\p{L}|\d{4}/u.test(part) ? (text) => text.includes(wanted) : (text) => text === wanted;
 }
 
 /**
- * The attributes through which others can get the text of an argument. `undefined` is the whole object. If an unchanged argument
- * has the same text, only a reference to the changed one is evidence.
+ * The attributes of `object` through which another block can read the text of a changed argument: the argument itself,
+ * and attributes such as `id` that contain it. `undefined` stands for a reference to the whole object.
+ *
+ * If an unchanged argument has the same text (`isAmbiguous`), only a reference to the changed argument counts.
  */
 function carriersOf(
   { path, text }: ArgumentText,
@@ -91,7 +101,10 @@ function carriersOf(
   return [...argumentsAt([path]), ...copies.map(([name]) => name), undefined];
 }
 
-/** A lookup of the same type has the block's attributes too. */
+/**
+ * Whether `sources` read one of the attributes `names` of `block`. A data source of the same type counts too, because
+ * it may look up the same object.
+ */
 function readsAny(sources: readonly Sources[], block: ResourceVertex, names: readonly (string | undefined)[]): boolean {
   const standsForBlock = (other: ResourceVertex): boolean =>
     other === block || (other.config.mode === "data" && other.config.type === block.config.type);

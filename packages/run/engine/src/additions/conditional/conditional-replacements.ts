@@ -14,8 +14,11 @@ import { LinkedReplacements } from "./linked-replacements.js";
 import { blocksNeededBy } from "./needed-values.js";
 
 /**
- * The replacements that the apply makes only if they prove necessary. Only unknown values force them, those may turn out
- * unchanged, and no change that is made in any case needs the old object gone or the new one made.
+ * Find the planned replacements that the apply may skip if they turn out to be unnecessary. A replacement qualifies if:
+ *
+ * - only unknown values force it,
+ * - those values may turn out to be unchanged, and
+ * - no unconditional change needs the old object destroyed or the new one created.
  */
 export function conditionalReplacements(
   vertices: readonly ConfigVertex[],
@@ -45,12 +48,12 @@ export function conditionalReplacements(
   return new Set(candidates.filter((change) => !links.certain.has(change)));
 }
 
-/** What the plan does to other blocks. */
+/** Which blocks the plan changes or creates, which decides whether a replacement can be left open until the apply. */
 interface Surroundings {
-  /** Managed resources that change in any way. */
+  /** The managed resources that have any planned change. */
   readonly changed: ResourcePlaces;
   readonly created: ResourcePlaces;
-  /** Blocks with an instance that is not new. */
+  /** The managed resources with at least one instance that may exist already. */
   readonly existing: ResourcePlaces;
   readonly hasUnknownVariables: boolean;
 }
@@ -74,7 +77,8 @@ function canWait(
   const { address } = change;
   const dependencies = blocks.dependenciesOf(change);
   if (!around.hasUnknownVariables && !results.hasPending(address.module, dependencies)) return false;
-  // The old object must go before a former dependency changes, and nothing would order the decision before that.
+  // If the object no longer depends on a block that changes, the old object must be destroyed before that change. No
+  // edge would make the apply decide on the replacement early enough, so it stays unconditional.
   const present = new Set(dependencies);
   const former = results.refreshed.getObject(address)?.dependencies.filter((block) => !present.has(block)) ?? [];
   if (around.changed.hasAny(former, address.module)) return false;
@@ -85,7 +89,10 @@ function canWait(
   return !blocks.forcingSourcesOf(change).some(({ attributes }) => [...attributes.keys()].some(isNew));
 }
 
-/** The candidates whose old objects are in the way of a change that they would wait for, as far as the plan's values show. */
+/**
+ * The `candidates` that must be replaced in any case, because the planned values already show that the old object
+ * blocks a change on which it depends, or would swap names with another object.
+ */
 function knownBlockingObjects(
   candidates: readonly ResourceInstanceChange[],
   blocks: ChangedBlocks,
@@ -103,7 +110,10 @@ function knownBlockingObjects(
   return [...inTheWay, ...candidates.filter((each) => blockingObjects.exchangesName(each, each.change.after))];
 }
 
-/** The candidates whose new values a deferred replacement needs, or whose new name would hide a deferred object. */
+/**
+ * The `candidates` that must be replaced in any case because of deferred changes: either a deferred replacement needs
+ * their new values, or renaming them in place would keep the next plan from finding a deferred dependent.
+ */
 function neededByLaterRounds(
   candidates: readonly ResourceInstanceChange[],
   blocks: ChangedBlocks,

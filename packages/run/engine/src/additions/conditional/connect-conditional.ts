@@ -7,8 +7,9 @@ import { GroupEdges } from "../../graph/ordering/group-edges.js";
 import type { ApplyVertex, Vertex } from "../../graph/vertex.js";
 
 /**
- * Make a conditional change wait for all those that it depends on, even if it refers to one instance only. Its old object
- * may belong to another instance. Needs the edges between changes.
+ * Make each conditional change wait for the conditional changes of all instances of the blocks that it depends on. That
+ * holds even if it refers to only one instance, because its old object may belong to another. Run this after the edges
+ * between changes are added.
  */
 export function connectConditional(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
   const edges = new GroupEdges(draft);
@@ -18,7 +19,7 @@ export function connectConditional(draft: GraphDraft<Vertex>, input: ApplyGraphI
   connectUnlessCyclic(draft, wanted);
 }
 
-/** For each conditional change, those of the blocks that it depends on, however indirectly. */
+/** For each conditional change, the conditional changes of the blocks that it depends on, directly or indirectly. */
 function conditionalParents(
   vertices: Iterable<Vertex>,
   { plan, facts }: Pick<ApplyGraphInput, "plan" | "facts">,

@@ -19,10 +19,16 @@ import { stillExists } from "../doubted-objects/doubted-objects.js";
 import type { Decisions } from "./decisions.js";
 import { type InPlacePlan, planInPlace } from "./plan-in-place.js";
 
-/** `undefined` after an error or an interrupt. */
+/**
+ * The decision about a conditional change: a plan that keeps or updates the existing object, or `"as planned"` to
+ * replace or create it. `undefined` after an error or an interrupt.
+ */
 export type Verdict = InPlacePlan | "as planned" | undefined;
 
-/** Decide whether the object of a conditional change can stay, now that all its values are known. */
+/**
+ * Decide whether a planned replacement or creation is really needed, or whether the existing object can stay. Call this
+ * once all of the change's arguments are known.
+ */
 export async function decide(
   vertex: ApplyVertex,
   decisions: Decisions,
@@ -35,7 +41,8 @@ export async function decide(
   if (instance === undefined) return undefined;
   const check = async (): Promise<Verdict> => {
     if (run.isStopping()) return undefined;
-    // A precondition explains bad values better than the provider does. If all hold, the change checks and records them.
+    // Check the preconditions first, because they explain bad values better than the provider does. If all pass, their
+    // results are not recorded here: applying the change checks them again.
     const checked = new DiagnosticList();
     if (!(await conditionsHold(instance, "precondition", undefined, "error", effects, checked))) {
       checked.addTo(diags);
@@ -49,7 +56,9 @@ export async function decide(
   return takeTurn(vertex, instance.block.limiter, run, check, "check");
 }
 
-/** The plan that keeps or updates the object. Undefined if the object cannot stay. */
+/**
+ * Plan to keep the existing object, with an update if it needs one. Returns undefined if the object must be replaced.
+ */
 export async function planToStay(
   vertex: ApplyVertex,
   instance: ConfiguredInstance,
@@ -71,30 +80,38 @@ interface Deciding {
   readonly run: ApplyRun;
 }
 
-/** The changes before this one may have changed or removed the object, so it is read first. */
+/**
+ * Decide on a conditional replacement. The object is read again first, because earlier changes of this apply may have
+ * changed or deleted it.
+ */
 async function decideReplacement(
   { vertex, instance, config, decisions, run }: Deciding,
   diags: DiagnosticList,
 ): Promise<Verdict> {
   const stored = run.working.getObject(instance.address);
   if (stored === undefined) return "as planned";
-  // A read that fails is no reason to destroy an object, or to fail an apply that did not plan to read.
+  // If the read fails, go on with the stored values. A failed read is no reason to destroy the object, or to fail an
+  // apply whose plan did not include the read.
   const refreshed = await readAgain(instance, stored, new DiagnosticList());
   const object = refreshed === undefined ? await readStored(instance, stored, diags) : refreshed.object;
   if (object === undefined) {
-    // Destroying what is gone may fail. An old object that is destroyed last is left to that step, as in Terraform.
+    // The object is gone, and destroying it might fail, so remove it from the state. With `create_before_destroy` it
+    // stays there for the later destroy step, as in Terraform.
     if (vertex.deposedKey === undefined) store(instance, undefined, run, diags);
     return "as planned";
   }
   const inPlace = await planToStay(vertex, instance, { object, config }, decisions, diags);
-  // The decision about a partner may have settled this one meanwhile.
+  // While the provider was planning, the decision about a linked replacement may have forced this one.
   if (inPlace === undefined || !decisions.isOpen(vertex.change)) return "as planned";
   decisions.keep(vertex.change, inPlace);
   store(instance, inPlace.prior, run, diags);
   return inPlace;
 }
 
-/** Nobody has approved an update of an object that the plan showed as new, so it can only stay as it is. */
+/**
+ * Decide on a creation whose object may still exist, because the plan looked for it with unknown provider settings. An
+ * existing object is kept only if it needs no change: the plan showed a creation, so nobody has approved an update.
+ */
 async function decideCreation(
   { vertex, instance, config, decisions, run }: Deciding,
   diags: DiagnosticList,
@@ -114,15 +131,19 @@ async function decideCreation(
     decisions.keep(vertex.change, inPlace);
     return inPlace;
   }
-  // The read has found only the defaults of the new parent.
+  // The object's parent was just created anew, so the read has returned only that parent's default settings, and not
+  // the old object.
   if (decisions.hasNewParent(vertex.change, object.value)) return "as planned";
-  // The service overwrites such an object or refuses the creation, so there is never a second one.
+  // If the ID consists only of the object's arguments, creating it cannot make a duplicate: the service overwrites the
+  // object or rejects the request.
   if (isIdMadeOf(object.value, config, instance.block.schema.block)) return "as planned";
   diags.add(stillExists(instance.name, "needs a change that the plan did not show", instance.config.range));
   return undefined;
 }
 
-/** Record what a read has found. */
+/**
+ * Write the object that a read has returned to the working state, or remove it from the state if `read` is undefined.
+ */
 function store(
   instance: ConfiguredInstance,
   read: DecodedObject | undefined,

@@ -15,7 +15,10 @@ import type { InPlacePlan } from "./plan-in-place.js";
 
 type Change = ResourceInstanceChange;
 
-/** What an apply has decided about its conditional changes. */
+/**
+ * Records, during an apply, which conditional replacements and creations have proved necessary, and which objects can
+ * stay.
+ */
 export class Decisions {
   readonly replacements: ReadonlySet<Change>;
   readonly links: LinkedReplacements;
@@ -37,7 +40,8 @@ export class Decisions {
     );
     this.blockingObjects = new BlockingObjects(this.replacements, this.#blocks);
     this.#onReplace = onReplace;
-    // A plan that release 0.6 has saved marks more replacements than are safe to skip.
+    // A plan saved by release 0.6 may mark replacements as conditional that are not safe to skip. Make those as
+    // planned.
     for (const change of this.replacements) if (this.links.certain.has(change)) onReplace(change);
   }
 
@@ -49,12 +53,18 @@ export class Decisions {
     this.#staying.set(change, plan);
   }
 
-  /** The plan of an object that stays. Its update may have been skipped after a failure. */
+  /**
+   * The plan that keeps or updates the object, if the apply has decided not to replace it. The update itself may not
+   * have run, if an earlier step failed.
+   */
   planToKeep(change: Change): InPlacePlan | undefined {
     return this.#staying.get(change);
   }
 
-  /** Make `changes` as planned, and all that are tied to them. False if all were decided before. */
+  /**
+   * Decide that `changes` are made as planned, along with all replacements that they force in turn. Returns false if
+   * all of `changes` were already decided.
+   */
   confirm(changes: readonly Change[]): boolean {
     const open = changes.filter((change) => this.isOpen(change));
     for (const change of this.links.makeCertain(open, (each) => !this.isOpen(each)))
@@ -62,7 +72,10 @@ export class Decisions {
     return open.length > 0;
   }
 
-  /** Whether the ID of `object` names a dependency of which this apply makes a new object. */
+  /**
+   * Whether the ID of `object` contains the name of a dependency that this apply creates or replaces, as the schema
+   * `shop.sales` contains the database `shop`.
+   */
   hasNewParent(change: Change, object: Value): boolean {
     const blocks = this.#blocks;
     return blocks
@@ -72,7 +85,10 @@ export class Decisions {
       .some((parent) => handlesOf(parent.change.after).some((name) => isBelow(object, name)));
   }
 
-  /** Whether an object that is updated to `values` would get a name that harms others. */
+  /**
+   * Whether updating the object to `values` would rename it in a way that breaks other objects: by swapping names with
+   * one, or by leaving a deferred dependent with the old name.
+   */
   isHarmfulRename(change: Change, values: Value): boolean {
     return (
       this.blockingObjects.exchangesName(change, values) ||
@@ -88,14 +104,17 @@ export class Decisions {
     return blocksIn(this.#blocks.allSourcesOf(change));
   }
 
-  /** The random values that `change` reads, and that have stayed although their replacement was planned. */
+  /**
+   * The random values (resources with `keepers`, such as `random_id`) that `change` reads, and whose planned
+   * replacement the apply has skipped.
+   */
   keptSuffixesOf(change: Change): readonly Change[] {
     return this.blocksReadBy(change)
       .flatMap(({ address }) => this.#blocks.changesOf(formatConfigResource(address)))
       .filter((each) => this.#staying.has(each) && this.#blocks.schemaOf(each).attributes.has("keepers"));
   }
 
-  /** Whether anything may read this attribute of the block's objects. */
+  /** Whether any expression in the configuration may read this attribute of the resource. */
   isUsed({ resource }: ApplyVertex, attribute: string): boolean {
     if (resource.config.postconditions.length > 0) return true;
     this.#uses ??= this.#blocks.sources.ofEverything();

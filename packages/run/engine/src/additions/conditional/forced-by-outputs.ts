@@ -12,8 +12,9 @@ import { mayStayEqual, readsOutputs } from "./forcing-values.js";
 type Change = ResourceInstanceChange;
 
 /**
- * The addresses of the unconditional replacements that only unknown outputs of other roots force. A plan that has the real
- * values may keep those objects. Call this after the conditional replacements have been marked.
+ * The addresses of the unconditional replacements that are planned only because outputs of other root modules are still
+ * unknown. Once those roots are applied, a new plan may keep these objects. Call this after the conditional
+ * replacements have been marked.
  */
 export function replacementsForcedByOutputs(vertices: readonly ConfigVertex[], run: PlanRun): readonly string[] {
   const { results, context, schemas, facts, variables } = run;
@@ -27,7 +28,10 @@ export function replacementsForcedByOutputs(vertices: readonly ConfigVertex[], r
   return unconditional.filter(outputs.force).map(({ address }) => formatAbsResourceInstance(address));
 }
 
-/** Follows unknown outputs through a plan. They enter it as root variables, or as the results of data sources. */
+/**
+ * Traces which unknown values in a plan come from the outputs of other root modules. Those outputs enter the plan as
+ * input variables, or through data sources such as `terraform_remote_state`.
+ */
 class UnknownOutputs {
   readonly #blocks: ChangedBlocks;
   readonly #variables: readonly string[];
@@ -37,7 +41,7 @@ class UnknownOutputs {
     this.#variables = variables;
   }
 
-  /** Whether the outputs are the only reason for a replacement. */
+  /** Whether unknown outputs of other root modules are the only reason for this replacement. */
   readonly force = memoize((planned: Change): boolean => {
     const isForced =
       planned.reason === "replace_by_triggers"
@@ -49,7 +53,10 @@ class UnknownOutputs {
     );
   });
 
-  /** Whether a trigger may fire only because of the outputs, and no other is sure to fire. */
+  /**
+   * Whether an element of the block's `replace_triggered_by` may fire only because of unknown outputs, while no other
+   * element is sure to fire.
+   */
   #fireTriggers(planned: Change): boolean {
     const block = this.#blocks.blockOf(planned);
     if (block === undefined) return false;
@@ -61,7 +68,8 @@ class UnknownOutputs {
         .filter(({ change }) => change.action === "update" || isReplace(change.action))
         .flatMap((change) => own.map((path) => ({ change, outcome: this.#outcomeOfTrigger(change, path) }))),
     );
-    // A trigger may name another instance of a repeated block than the one that changes.
+    // With `count` or `for_each`, the trigger may refer to another instance than the one that changes, so only a change
+    // without an instance key is sure to fire it.
     const isSure = triggers.some(({ change, outcome }) => outcome === "fires" && change.address.key === undefined);
     return !isSure && triggers.some(({ outcome }) => outcome === "depends on outputs");
   }
@@ -76,19 +84,23 @@ class UnknownOutputs {
     return differs || path.length === 0 || planned?.kind === "unknown" ? "fires" : "may rest";
   }
 
-  /** Whether a planned value is unknown, and the outputs may be the cause. */
+  /** Whether the planned value at `path` is unknown, and unknown outputs of other root modules may be the cause. */
   #reachValue(planned: Change, path: Path): boolean {
     const { action, after } = planned.change;
     if (isWhollyKnown(nearestValue(after, path))) return false;
     if (readsOutputs(planned)) return true;
     const [name] = argumentsAt([path]);
     if (isReplace(action) && this.force(planned)) return true;
-    // What a provider computes for a new object is unknown in every plan.
+    // A new object's computed attributes are unknown in every plan, so for a new object only the argument's own
+    // expression counts.
     const isNew = action === "create" || isReplace(action);
     return name !== undefined && isNew ? this.#reachArgument(planned, name) : this.#reachChange(planned);
   }
 
-  /** Whether the outputs reach any argument, or a change that a data source waits for. */
+  /**
+   * Whether unknown outputs flow into any argument of the change. For a data source, it also counts if they flow into a
+   * change that the read waits for.
+   */
   readonly #reachChange = memoize((planned: Change): boolean => {
     if (this.#blocks.allSourcesOf(planned).some(this.#reachSources)) return true;
     const awaited = planned.change.action === "read" ? this.#blocks.dependenciesOf(planned) : [];
@@ -107,7 +119,10 @@ class UnknownOutputs {
       ),
   );
 
-  /** Any other unknown attribute is computed by the provider, possibly from the other arguments. */
+  /**
+   * Whether the argument `name` refers to other resources or to variables. If it does not and is still unknown, the
+   * provider computes it, possibly from the other arguments.
+   */
   #isSetFromReferences(planned: Change, name: string): boolean {
     return this.#blocks.sourcesOf(planned, [name]).some(({ paths, variables }) => paths.size + variables.size > 0);
   }

@@ -5,7 +5,10 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Decisions } from "./decisions.js";
 import { runTrialPlan } from "./trial-plan.js";
 
-/** Collects the conditional changes that must be decided together, until their decisions can be rehearsed. */
+/**
+ * Makes linked replacements wait for each other, so that one trial plan can decide them together. For example, a
+ * `random_id` suffix can be kept only if none of the objects named after it has to be replaced.
+ */
 export class JointDecisions {
   readonly #graph: Graph<Vertex>;
   readonly #decisions: Decisions;
@@ -14,7 +17,10 @@ export class JointDecisions {
   readonly #underWay = new Set<Vertex>();
   readonly #finished = new Set<Vertex>();
   readonly #coveredByTrial = new Set<ResourceInstanceChange>();
-  /** The steps under way whose results the last attempt at a rehearsal has missed. */
+  /**
+   * The running steps whose results the trial plan needs. The trial plan is not attempted again until they have
+   * finished.
+   */
   #missed = new Set<Vertex>();
 
   constructor(graph: Graph<Vertex>, decisions: Decisions, run: ApplyRun) {
@@ -33,7 +39,10 @@ export class JointDecisions {
     if (isFinished) this.#finished.add(vertex);
   }
 
-  /** True if the step now waits for a rehearsal. */
+  /**
+   * Queue the step for the next trial plan, if its replacement must be decided together with others. Returns true if
+   * the step now has to wait.
+   */
   hold(vertex: ApplyVertex): boolean {
     const { change } = vertex;
     if (
@@ -51,7 +60,10 @@ export class JointDecisions {
     return this.#waiting.size > 0 && this.#missed.size === 0;
   }
 
-  /** Rehearse, and return the steps that may go on. Unless the apply has stalled, no step that they need may be under way. */
+  /**
+   * Decide the waiting replacements with a trial plan, and return the steps that may continue. While a step whose
+   * result the trial needs is still running, this does nothing, unless the apply `hasStalled`.
+   */
   async decide(hasStalled: boolean): Promise<readonly Vertex[]> {
     const waiting = [...this.#waiting];
     if (waiting.length === 0) return [];

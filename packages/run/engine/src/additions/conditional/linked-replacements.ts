@@ -15,7 +15,10 @@ import { blocksInNameOf, blocksInUnknownName, blocksNeededBy, ephemeralsUsedBy }
 type Change = ResourceInstanceChange;
 type Side = "causes" | "effects";
 
-/** Joins many changes to many others, without an edge for each pair. If one of `causes` is made, all `effects` must be. */
+/**
+ * A rule that links replacements: if any change in `causes` is made as planned, all replacements in `effects` must be
+ * made too. One rule joins many changes, which avoids an edge for each pair.
+ */
 interface LinkRule {
   readonly kind: LinkKind;
   readonly causes: Change[];
@@ -23,22 +26,30 @@ interface LinkRule {
 }
 
 /**
- * - `parent`: an object is destroyed before those that it depends on, and may vanish with them.
- * - `source`: a new object needs the new values of others. See `blocksNeededBy`.
- * - `ephemeral`: each apply has another ephemeral value, so an object that stays would keep another password.
+ * Why one change forces another replacement:
+ *
+ * - `parent`: the cause destroys an object that the effect depends on. A dependent must be destroyed first, and may
+ *   vanish with its parent.
+ * - `source`: the cause needs a new value from the effect, such as a fresh random suffix for its name. See
+ *   `blocksNeededBy`.
+ * - `ephemeral`: both use one ephemeral value, such as a generated password. It differs in each apply, so an object
+ *   that was kept would have the old one.
  */
 type LinkKind = "parent" | "source" | "ephemeral";
 
-/** Which conditional replacements become certain once another object is replaced, destroyed or created. */
+/**
+ * Tracks which conditional replacements can no longer be skipped, because another object is replaced, destroyed or
+ * created.
+ */
 export class LinkedReplacements {
-  /** The changes that must be made as planned. */
+  /** The changes that must be made as planned, and cannot be skipped. */
   readonly certain = new Set<Change>();
   readonly #rules = new Map<string, LinkRule>();
   readonly #byCause = new Map<Change, LinkRule[]>();
   readonly #byEffect = new Map<Change, LinkRule[]>();
   readonly #followed = new Set<LinkRule>();
 
-  /** `previous` finds the object that a change's address had before the plan's refresh. */
+  /** `previous` returns the object that the state had at a change's address, before the plan's refresh. */
   constructor(
     replacements: ReadonlySet<Change>,
     blocks: ChangedBlocks,
@@ -53,24 +64,28 @@ export class LinkedReplacements {
     for (const planned of managed) {
       const { action } = planned.change;
       const cause = (kind: LinkKind, places: readonly string[]): void => this.#join(planned, "causes", kind, places);
-      // An object that was deleted outside and is made again counts as replaced.
+      // If an object was deleted outside landform and is now created again, it counts as replaced.
       const endsObject = action === "create" ? previous(planned) !== undefined : action !== "update";
       if (endsObject) cause("parent", ownPlaces(planned));
       if (action === "update") cause("source", placesOf(blocksInUnknownName(planned, blocks), planned));
       if (action !== "create" && !isReplace(action)) continue;
       cause("ephemeral", ephemeralPlaces(planned, "causes", blocks));
       if (action !== "create") cause("source", placesOf(blocksNeededBy(planned, blocks), planned));
-      // A block that is renamed without `moved` is the successor of the deleted one.
+      // The new object may take over from one that is deleted only afterwards, as when a block with
+      // `create_before_destroy` is renamed without `moved`. It then needs a new name.
       else if (typesDeletedLate.has(planned.address.resource.type))
         cause("source", placesOf(blocksInNameOf(planned, blocks), planned));
     }
-    // An update counts only once the apply finds that it exchanges names with another object.
+    // An update forces no replacement yet. It does so only if the apply finds that it swaps names with another object.
     const isOpen = (each: Change): boolean =>
       replacements.has(each) || each.condition !== undefined || each.change.action === "update";
     this.makeCertain(managed.filter((each) => !isOpen(each)));
   }
 
-  /** Record that `changes` are made as planned. Returns them with the others that have become certain. */
+  /**
+   * Record that `changes` are made as planned. Returns them together with all replacements that they force, directly or
+   * indirectly.
+   */
   makeCertain(changes: readonly Change[], isDecided = (_: Change): boolean => false): ReadonlySet<Change> {
     const added = new Set(changes);
     for (const change of added) {
@@ -84,12 +99,18 @@ export class LinkedReplacements {
     return added;
   }
 
-  /** Whether a change that may be decided later than `change` can make it certain. */
+  /**
+   * Whether the replacement `change` can be forced by another change that the apply may decide only later. The two must
+   * then be decided together.
+   */
   needsJointDecision(change: Change): boolean {
     return this.#backwardRules(change).some(({ causes }) => causes.some((cause) => cause !== change));
   }
 
-  /** `changes`, and those that must be decided together with them. A partner brings its parents that are still open. */
+  /**
+   * `changes`, plus all changes that can force them, and so must be decided at the same time. Each added change also
+   * brings in the undecided replacements that it depends on.
+   */
   jointDecisionGroup(changes: readonly Change[], isOpen = (_: Change): boolean => true): ReadonlySet<Change> {
     const found = new Set(changes);
     const addCauses = memoize(({ kind, causes }: LinkRule) =>
@@ -103,7 +124,10 @@ export class LinkedReplacements {
     return found;
   }
 
-  /** The graph has a parent decided before its children, but does not order the other ties so. */
+  /**
+   * The rules whose causes may be decided after `change`. That excludes `parent` rules, because the graph always
+   * decides a dependency before its dependents.
+   */
   #backwardRules(change: Change): readonly LinkRule[] {
     return (this.#byEffect.get(change) ?? []).filter(({ kind }) => kind !== "parent");
   }
@@ -127,7 +151,10 @@ export class LinkedReplacements {
   }
 }
 
-/** A block in the module of `seenFrom` stands for its objects in that module instance. Another stands for all its objects. */
+/**
+ * The keys under which a rule refers to `blocks`. If a block is in the same repeated module as `seenFrom`, its key
+ * covers only that module instance. Otherwise the key covers all instances of the block.
+ */
 function placesOf(blocks: readonly { readonly address: ConfigResource }[], seenFrom: Change): readonly string[] {
   const { module } = seenFrom.address;
   const isRepeated = module.some(({ key }) => key !== undefined);
@@ -139,8 +166,9 @@ function placesOf(blocks: readonly { readonly address: ConfigResource }[], seenF
 }
 
 /**
- * A cause and an effect that use one ephemeral block have a place in common, unless each reads only its own instance of it:
- * that of its key, or that of the module instance around it.
+ * The keys of the rules that link `change` to the other users of the same ephemeral resource. A cause and an effect
+ * share a key unless they are known to read different instances: each reads the instance with its own `each.key` or
+ * `count.index`, or the one in its own module instance.
  */
 function ephemeralPlaces(change: Change, side: Side, blocks: ChangedBlocks): readonly string[] {
   const otherSide = side === "causes" ? "effects" : "causes";

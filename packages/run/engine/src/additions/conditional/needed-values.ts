@@ -8,11 +8,13 @@ import type { Sources } from "../common/value-sources.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
 
 /**
- * The blocks whose planned replacements a replacement relies on:
+ * The blocks whose replacements must not be skipped if the replacement `planned` is made. There are three cases:
  *
- * - A successor that is created first takes its new name, or the new parent in which its name is free, from them.
- * - Provisioners that run only because of them expect new objects, such as an empty database to seed.
- * - A random value with `keepers` exists to give each new object another name.
+ * - With `create_before_destroy`, the new object needs a new name or a new parent from them, or it would collide with
+ *   the old object.
+ * - `planned` has provisioners and is replaced only because of them. The provisioners expect new objects, such as an
+ *   empty database to seed.
+ * - They are random values with `keepers`, which exist to give each new object a different name.
  */
 export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const block = blocks.blockOf(planned);
@@ -32,14 +34,20 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
   });
 }
 
-/** The blocks that may give a new object its name or its parent. Without a present object to compare, any argument may. */
+/**
+ * The blocks from which a new object may get its name or its parent. For a creation or a tainted object, the plan does
+ * not show which arguments matter, so the blocks behind all arguments count.
+ */
 export function blocksInNameOf(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const isCompared = planned.change.action !== "create" && planned.reason !== "replace_because_tainted";
   if (!isCompared) return blocks.behind(blocks.allSourcesOf(planned));
   return blocks.behind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)]);
 }
 
-/** The blocks from which an update takes a name that is not known yet. Names that shift are free only if those values are new. */
+/**
+ * The blocks from which an update takes a new name that is still unknown. If the names shift between the instances of a
+ * list, the new name is free only if those blocks are really replaced.
+ */
 export function blocksInUnknownName(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const { before, after } = planned.change;
   const isUnknown = namesOf(before, blocks.schemaOf(planned)).some(
@@ -48,24 +56,33 @@ export function blocksInUnknownName(planned: ResourceInstanceChange, blocks: Cha
   return isUnknown ? blocks.behind(nameSourcesOf(planned, blocks)) : [];
 }
 
-/** The ephemeral resources from which a new object gets a value that the present one cannot have. */
+/**
+ * The ephemeral resources that give a new object a value which the existing object cannot have, such as a newly
+ * generated password.
+ */
 export function ephemeralsUsedBy(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const inputs = blocks.inputsOf(planned);
   const used = inputs === undefined ? [] : [...inputs.ephemeralsInArguments, ...inputs.ephemeralsInProvisioners];
   return used.filter(({ config }) => !storedSecretType.test(config.type));
 }
 
-/** A type such as `vault_kv_secret_v2` reads the same value in every apply. */
+/**
+ * Ephemeral types that read a stored secret, such as `vault_kv_secret_v2`. They return the same value in every apply.
+ */
 const storedSecretType = /_(?:secret|parameter)(?:_version|_v\d+)?$/;
 
-/** A name that the service generates, as with `name_prefix`, is unknown in the plan although it has no source. */
+/**
+ * Whether the new object of a `create_before_destroy` replacement may get a name that is still in use. A name that the
+ * service generates, as with `name_prefix`, cannot collide: it is unknown in the plan, but refers to no other block.
+ */
 function mayCollideWithItself(planned: ResourceInstanceChange, blocks: ChangedBlocks): boolean {
   const { action, before, after } = planned.change;
   if (action !== "create-then-delete") return false;
   const schema = blocks.schemaOf(planned);
   const names = namesOf(before, schema);
   if (names.length === 0) return isIdMadeOf(before, before, schema);
-  // Among several objects of a type, a new name may be the old one of another.
+  // A changed name is safe only if the other changing objects of the type keep theirs. Otherwise the new name may be
+  // the old name of one of them.
   const keepsName = ({ change }: ResourceInstanceChange): boolean =>
     change.action === "update" && names.every(({ path }) => equalAt(path, change.before, change.after));
   const isRenamed = names.every((name) => isChangedIn(after, name));

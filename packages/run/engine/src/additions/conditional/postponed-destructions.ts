@@ -3,7 +3,10 @@ import { addToGroup } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DestroyVertex, Vertex } from "../../graph/vertex.js";
 
-/** Whether a step destroys the old object of a conditional replacement before the new one is made. */
+/**
+ * Whether `vertex` is the destroy step of a conditional delete-then-create replacement. Such a step is postponed until
+ * the apply knows that the replacement is needed.
+ */
 export function isPostponed(vertex: Vertex): boolean {
   if (vertex.kind !== "destroy") return false;
   return vertex.change.condition === "valuesChange" && vertex.change.change.action === "delete-then-create";
@@ -11,13 +14,18 @@ export function isPostponed(vertex: Vertex): boolean {
 
 export interface DestructionHooks {
   readonly destroy: (vertex: DestroyVertex) => Promise<VisitOutcome>;
-  /** Every postponed destruction that the graph orders before `vertex` has been made, or has proved needless. */
+  /**
+   * Called once every postponed destruction that the graph orders before `vertex` has been made, or has turned out to
+   * be unnecessary.
+   */
   readonly onClear: (vertex: Vertex) => void;
 }
 
 /**
- * The apply's walk passes the postponed destructions without making them. This second walk of the same graph makes only those,
- * each once it is decided. So they keep their order, and its progress shows which other steps are still ahead of one.
+ * Destroys the old objects of conditional replacements, each once the apply has decided to replace it.
+ *
+ * The apply's main walk skips these destroy steps. This class walks the same graph a second time and runs only them.
+ * That keeps the destructions in order, and shows which other steps still have one pending before them.
  */
 export class PostponedDestructions {
   readonly #passed = new Set<ResourceInstanceChange>();
@@ -33,11 +41,14 @@ export class PostponedDestructions {
       onClear(vertex);
       return vertex.kind === "destroy" && isPostponed(vertex) ? this.#settle(vertex, destroy) : "done";
     };
-    // After a failure, some verdicts never come, so nothing waits for this walk's end.
+    // Do not await this walk. After a failure some replacements are never decided, so it may never end.
     void walkGraph(graph, { visit });
   }
 
-  /** The apply's walk has reached the destruction: the other steps before it are done, and its provider is configured. */
+  /**
+   * Call this when the main walk reaches the destroy step of `change`. The other steps before it are then done, and its
+   * provider is configured.
+   */
   pass(change: ResourceInstanceChange): void {
     this.#passed.add(change);
     this.#resume.get(change)?.();
@@ -53,12 +64,17 @@ export class PostponedDestructions {
     return this.#clear.has(vertex);
   }
 
-  /** Whether the old object would be gone by now without the postponement, and may still have to go. */
+  /**
+   * Whether the main walk has passed the destroy step of `change`, while the old object has been neither destroyed nor
+   * kept yet.
+   */
   isOverdue(change: ResourceInstanceChange): boolean {
     return this.#passed.has(change) && !this.#settled.has(change);
   }
 
-  /** Resolves when none of `changes` is overdue, which after a failure may be never. */
+  /**
+   * Resolves once each overdue object of `changes` has been destroyed or kept. After a failure, it may never resolve.
+   */
   async whenSettled(changes: readonly ResourceInstanceChange[]): Promise<void> {
     for (const change of changes)
       if (this.isOverdue(change)) await new Promise<void>((resolve) => addToGroup(this.#onSettled, change, resolve));

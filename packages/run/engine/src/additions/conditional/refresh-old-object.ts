@@ -9,7 +9,10 @@ import { instanceBlock } from "../../walk/instance-block.js";
 import { resourceBlockFor } from "../../walk/resource-block-for.js";
 import { readAgain } from "../common/read-again.js";
 
-/** Store the present values of an object that is about to be destroyed. If the read fails, the stored ones have to do. */
+/**
+ * Refresh an object just before it is destroyed, because earlier changes of this apply may have altered it. If the read
+ * fails, the state keeps the stored values.
+ */
 export async function refreshOldObject({ address, provider }: ResourceInstanceChange, run: ApplyRun): Promise<void> {
   const ignored = new DiagnosticList();
   const stored = run.working.getObject(address);

@@ -1,4 +1,5 @@
-// A provider does not say which values must be unique, so a successor can collide with an old object whose destruction is postponed.
+// A provider does not say which values must be unique. So creating a new object can fail because an old object, whose
+// destruction is still postponed, has the same value. This file retries such a creation.
 
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
@@ -7,7 +8,10 @@ import type { Findings } from "../../resource/findings.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import type { Schedule } from "./schedule.js";
 
-/** Take a step. A successor that fails while old objects of its type are undecided is tried once more after those decisions. */
+/**
+ * Run a step. If it creates a replacement and fails while objects of its type still await a possible destruction, wait
+ * until those are destroyed or kept, and try once more.
+ */
 export async function withSecondAttempt(
   vertex: Vertex,
   attempt: () => Promise<Findings>,
@@ -15,7 +19,8 @@ export async function withSecondAttempt(
   run: ApplyRun,
 ): Promise<Findings> {
   if (vertex.kind !== "apply" || !schedule.isSuccessor(vertex)) return attempt();
-  // An old object can cause the failure, and be gone by the time the provider reports it.
+  // List the old objects before the attempt too: one may cause the failure, and be destroyed before the provider
+  // reports the error.
   const atStart = schedule.overdueOfType(vertex);
   const first = await attempt();
   if (!hasCreatedNothing(first)) return first;
@@ -26,12 +31,15 @@ export async function withSecondAttempt(
   const failure = { ...first, effects: [] };
   if (!(await schedule.waitToRetry(vertex, old))) return failure;
   const second = await attempt();
-  // An interrupt can keep the second attempt from starting.
+  // An interrupt can keep the second attempt from starting. In that case, report the first failure.
   const hasRun = hasErrors(second.diagnostics) || second.effects.some(({ kind }) => kind === "instanceValue");
   return hasRun ? second : { ...failure, effects: second.effects };
 }
 
-/** After a tainted object or a lost answer, another attempt could create a duplicate. */
+/**
+ * Whether the creation failed and certainly left no object behind. If it left a tainted object, or the provider's
+ * response was lost, a retry could create a duplicate.
+ */
 function hasCreatedNothing({ diagnostics, effects }: Findings): boolean {
   const mayExist =
     effects.some(({ kind }) => kind === "object") || diagnostics.some(({ extra }) => extra?.kind === "lostObject");

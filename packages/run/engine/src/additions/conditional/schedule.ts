@@ -13,29 +13,41 @@ import { PostponedDestructions } from "./postponed-destructions.js";
 import { refreshOldObject } from "./refresh-old-object.js";
 import { WaitingRoom } from "./waiting-room.js";
 
-/** What a step waits for. */
+/** The reason why a step of the apply is waiting. */
 type Wait =
-  /** The postponed destructions that the graph orders before it. */
+  /** The step waits for all postponed destructions that the graph orders before it. */
   | { readonly kind: "turn" }
-  /** The same, but decisions need the step's result. If nothing else can go on, only its obstacles must be gone. */
+  /**
+   * Like `turn`, but a pending decision needs the step's result. If the apply stalls, the step waits only for the
+   * objects that really block it, which `find` returns.
+   */
   | { readonly kind: "blockingObjects"; readonly find: () => readonly ResourceInstanceChange[] }
-  /** The rehearsal of the decisions that are tied to its own. */
+  /** The step waits for the trial plan that decides its replacement together with the linked ones. */
   | { readonly kind: "jointDecision" }
-  /** The decisions about old objects that may have made its first attempt fail. */
+  /**
+   * The step has failed once, and waits until the old objects that may have caused the failure are destroyed or kept.
+   */
   | { readonly kind: "retry" };
 
 /**
- * Keeps an apply with conditional changes in the graph's order, which is Terraform's. A step may overtake a postponed destruction
- * only if a decision needs its result, or if it ends an outage. An old object in the way of the first kind is replaced as planned.
+ * Orders the steps of an apply that has conditional replacements, whose destructions are postponed until they prove
+ * necessary.
+ *
+ * Steps keep Terraform's order, so they normally wait for those destructions. A step may go first only if a decision
+ * needs its result, or if it recreates something that is already destroyed. If an old object blocks a step that a
+ * decision needs, that object is replaced as planned.
  */
 export class Schedule {
   readonly decisions: Decisions;
   readonly postponed: PostponedDestructions;
-  /** Takes a step without regard to the schedule. */
+  /** Runs a step at once, without waiting for any postponed destruction. */
   readonly execute: Executor;
-  /** The updates that have been made in place of replacements. */
+  /** The updates that the apply has made instead of planned replacements. */
   readonly substituteUpdates: ApplyVertex[] = [];
-  /** The old objects that still held a value when a step took it. */
+  /**
+   * For each step that started before some replacements were decided, the old objects that may still have had a value
+   * which the step took. They are named in the error if the step fails.
+   */
   readonly overtaken = new Map<Vertex, readonly ResourceInstanceChange[]>();
   readonly #run: ApplyRun;
   readonly #awaited: ReadonlySet<Vertex>;
@@ -49,7 +61,8 @@ export class Schedule {
   /** `diags` gets the diagnostics of the postponed destructions. */
   constructor(graph: Graph<Vertex>, execute: Executor, run: ApplyRun, diags: DiagnosticSink) {
     const { context, schemas, plan, facts } = run;
-    // Postponed destructions use their providers outside the vertices that count as uses.
+    // Keep these providers running. A postponed destruction uses its provider after the walk has passed its vertex,
+    // when the provider might otherwise be stopped.
     for (const { provider, condition } of plan.changes) if (condition !== undefined) run.providers.retain(provider);
     this.execute = execute;
     this.#run = run;
@@ -57,7 +70,7 @@ export class Schedule {
     this.#successors = successorSteps(graph);
     this.#restoring = restoringSteps(graph, this.#successors);
     this.postponed = new PostponedDestructions(graph, {
-      // `close` throws the exception.
+      // The exception is not lost: the waiting room keeps it, and `close` throws it.
       destroy: (vertex) => this.#room.track(this.#destroy(vertex, diags)).catch(() => "failed"),
       onClear: (vertex) => {
         const kind = this.#room.reasonOf(vertex)?.kind;
@@ -72,7 +85,10 @@ export class Schedule {
     this.#jointDecisions = new JointDecisions(graph, this.decisions, run);
   }
 
-  /** Every step of the walk passes through here. */
+  /**
+   * Run `step`, and record its start and its outcome. Every step of the apply must go through this method, so that the
+   * schedule can tell when the apply has stalled.
+   */
   async track(vertex: Vertex, step: () => Promise<Findings>): Promise<Findings> {
     this.#jointDecisions.begin(vertex);
     const findings = await this.#room.track(step());
@@ -83,12 +99,12 @@ export class Schedule {
     return findings;
   }
 
-  /** Every step that has failed is about to be tried again. */
+  /** Forget the earlier failures. Call this when all failed steps are about to be retried. */
   recover(): void {
     this.#hasFailed = false;
   }
 
-  /** Whether a decision needs the result of a step. */
+  /** Whether the result of this step is needed to decide on a conditional change. */
   isAwaited(vertex: Vertex): boolean {
     return this.#awaited.has(vertex);
   }
@@ -97,12 +113,15 @@ export class Schedule {
     return this.#awaited.has(vertex) || this.#restoring.has(vertex);
   }
 
-  /** Whether a step creates an object in the place of one that the apply destroys. */
+  /** Whether a step creates the replacement for an object that the apply destroys. */
   isSuccessor(vertex: ApplyVertex): boolean {
     return this.#successors.has(vertex) || vertex.change.change.action === "create-then-delete";
   }
 
-  /** The old objects of a step's type that would be gone without the postponement, and whose decisions do not need the step. */
+  /**
+   * The objects of the same type as `change` whose destruction is still postponed. Objects that depend on `change` are
+   * left out, because they cannot be decided before it is made.
+   */
   overdueOfType({ change }: ApplyVertex): readonly ResourceInstanceChange[] {
     return [...this.decisions.replacements].filter(
       (old) =>
@@ -110,21 +129,30 @@ export class Schedule {
     );
   }
 
-  /** Wait until the `old` objects are gone or known to stay, or until the apply stalls. False if none of them is settled then. */
+  /**
+   * Wait until the `old` objects are destroyed or kept, or until the apply stalls. Returns false if all of them are
+   * still postponed by then, so that a retry would be pointless.
+   */
   async waitToRetry(vertex: ApplyVertex, old: readonly ResourceInstanceChange[]): Promise<boolean> {
     void this.postponed.whenSettled(old).then(() => this.#room.release(vertex));
     await this.#room.wait(vertex, { kind: "retry" });
     return old.some((each) => !this.postponed.isOverdue(each));
   }
 
-  /** This and the next two resolve to false if the step must be skipped. */
+  /**
+   * Wait for all postponed destructions that the graph orders before `vertex`. Like the other `waitFor` methods, this
+   * resolves to false if the step must be skipped.
+   */
   async waitForTurn(vertex: Vertex): Promise<boolean> {
     return this.postponed.isClear(vertex) || this.#room.wait(vertex, { kind: "turn" });
   }
 
   /**
-   * Wait only until the `possibleBlockers` are gone or known to stay. Should the apply stall first, the step waits only for its
-   * `blockingObjects`, and has them replaced. Without those, it goes on waiting.
+   * Wait only until the `possibleBlockers`, which are old objects that might conflict with the step, are destroyed or
+   * kept.
+   *
+   * If the apply stalls before that, the step waits only for `blockingObjects`, the objects known to conflict, and
+   * their replacement is forced. Without that parameter, the step keeps waiting.
    */
   async waitForPossibleBlockers(
     vertex: ApplyVertex,
@@ -156,7 +184,10 @@ export class Schedule {
     return this.#room.close();
   }
 
-  /** The decision about an obstacle that depends on the step cannot come first, so waiting for a stall would gain nothing. */
+  /**
+   * Force the replacement of the blocking objects that depend on `change`. They cannot be decided before `change` is
+   * made, and `change` cannot be made while they exist, so waiting would gain nothing.
+   */
   #replaceDependents({ change }: ApplyVertex, blockingObjects: () => readonly ResourceInstanceChange[]): void {
     if (this.#hasFailed || this.#run.isStopping() || this.#waitingToRetry().length > 0) return;
     this.decisions.confirm(
@@ -168,7 +199,10 @@ export class Schedule {
     return this.#room.waiting.flatMap(([vertex, { kind }]) => (kind === "retry" ? vertex : []));
   }
 
-  /** Take the least drastic measure that lets the apply go on. */
+  /**
+   * Called when every remaining step is waiting. Takes the least destructive measure that lets the apply continue, and
+   * forces replacements only as a last resort.
+   */
   async #endStall(): Promise<void> {
     if (this.#run.isStopping()) return this.#room.skipAll();
     const blocked = new Map<Vertex, readonly ResourceInstanceChange[]>();
@@ -182,11 +216,12 @@ export class Schedule {
     const unblocked = [...blocked.keys()].filter((vertex) => blocked.get(vertex)?.length === 0);
     for (const vertex of unblocked) this.#room.release(vertex);
     if (unblocked.length > 0) return;
-    // A step that has failed once must not have an object destroyed for its second attempt.
+    // Retry failed steps now, before any replacement is forced: no object should be destroyed just for a second
+    // attempt.
     const retries = this.#waitingToRetry();
     for (const vertex of retries) this.#room.release(vertex);
     if (retries.length > 0) return;
-    // After a failure, some decisions can never be made, and that is no reason to destroy an object.
+    // After a failure, some replacements can never be decided. Skip the waiting steps rather than destroy objects.
     if (this.#hasFailed) return this.#room.skipAll();
     if (await this.#decideJointly(true)) return;
     if (this.decisions.confirm([...blocked.values()].flat())) return;
@@ -194,12 +229,16 @@ export class Schedule {
     invariant(hasConfirmed, "an apply whose replacements are all certain follows the graph");
   }
 
-  /** A destroyed object may need the partners, so they do not wait until unrelated work has ended. */
+  /**
+   * Start the trial plan for the waiting linked replacements as soon as its inputs are ready. Waiting for unrelated
+   * work could prolong an outage, because an object that is already destroyed may need their results to be created
+   * again.
+   */
   #startTrialWhenReady(): void {
     if (this.#isTrialRunning || this.#hasFailed || !this.#jointDecisions.mayBeReady) return;
     this.#isTrialRunning = true;
     const attempt = async (): Promise<void> => {
-      // By the next turn of the event loop, the walk has started every step that it can.
+      // Wait one turn of the event loop, so that the walk has started every step that it can.
       await new Promise((resolve) => setImmediate(resolve));
       if (!this.#hasFailed) await this.#decideJointly(false);
       this.#isTrialRunning = false;

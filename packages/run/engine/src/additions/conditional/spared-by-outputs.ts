@@ -1,5 +1,6 @@
-// A conditional replacement is made together with those that it is tied to, even if its own values stay. Terraform would have
-// planned the root with the real outputs of other roots, and so would not have replaced that object at all.
+// A conditional replacement is made if a linked one is, even if its own values turn out unchanged. That can destroy an
+// object needlessly if the plan was made before the outputs of other root modules were known. Terraform would have
+// planned with the real outputs, and kept the object.
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
@@ -10,10 +11,13 @@ import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
 import { readsOutputs } from "./forcing-values.js";
 import { LinkedReplacements } from "./linked-replacements.js";
 
-/** Plans the objects at `targets` with the values that are known now, and reads none of them again. */
+/** Plans the objects at `targets` again with the values that are known now, without refreshing them. */
 export type PlanAgain = (targets: readonly string[]) => Promise<Plan | undefined>;
 
-/** An error if applying `plan` would replace an object that a plan with the real outputs keeps. */
+/**
+ * An error if applying `plan` would replace an object that a new plan keeps, now that the outputs of other root modules
+ * are known.
+ */
 export async function sparedByOutputs(
   plan: Plan,
   { configVertices, facts, input }: BuiltApplyGraph,

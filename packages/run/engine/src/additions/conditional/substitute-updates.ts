@@ -1,4 +1,5 @@
-// An update that stands in for a replacement cannot always do its work.
+// When a planned replacement proves unnecessary, the apply may update the object instead. Such a substitute update can
+// fail, or the provider can ignore it. This file reports both cases, and says how to get the replacement.
 
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { formatObject, type ResourceInstanceChange } from "@landform/plan";
@@ -9,7 +10,10 @@ import { checkUpdates } from "../common/check-updates.js";
 import type { ClosingRead } from "../common/closing-read.js";
 import { replaceCommand, replaceWithSuffixes } from "../common/replace-advice.js";
 
-/** Report the updates that the provider has accepted and not made. */
+/**
+ * Read the objects that were updated instead of replaced, and report the updates that the provider has accepted but not
+ * carried out.
+ */
 export async function checkSubstituteUpdates(
   updates: readonly ApplyVertex[],
   vertices: readonly ConfigVertex[],
@@ -34,7 +38,10 @@ const causes = {
   suffix: "This object uses a random value whose planned replacement was skipped, so its name may still be taken.",
 };
 
-/** If a change has failed, its last error says how to have `kept` replaced as planned. */
+/**
+ * If `findings` has errors, add a note to the last one. The note gives the `-replace` command for `kept`, the objects
+ * whose planned replacement was skipped or delayed.
+ */
 export function withReplaceAdvice(
   findings: Findings,
   kept: readonly ResourceInstanceChange[],

@@ -19,8 +19,10 @@ import type { Decisions } from "./decisions.js";
 const evaluatingKinds: readonly Vertex["kind"][] = ["variable", "local", "output", "moduleCall", "expansion"];
 
 /**
- * Plan the `steps` that lie ahead as if the objects before each had stayed, and return the changes that could then not be
- * made in place. No object changes. The walk evaluates every step again, and reports its errors then.
+ * Plan the upcoming `steps` during an apply, assuming that each object is kept wherever possible. Returns the changes
+ * that cannot be made in place even so.
+ *
+ * This changes no object and reports no error. The real walk evaluates every step again, and reports its errors then.
  */
 export async function runTrialPlan(
   graph: Graph<Vertex>,
@@ -46,7 +48,7 @@ interface TrialPlan {
   readonly decisions: Decisions;
   readonly run: ApplyRun;
   readonly needed: ResourceInstanceChange[];
-  /** For each block, the attributes that its updates will change, or may. A new object changes them all. */
+  /** For each block, the attributes that its updates may change. `"all"` if the block gets a new object. */
   readonly changing: Map<ResourceVertex, ReadonlySet<string> | "all">;
 }
 
@@ -66,7 +68,10 @@ async function planTrialChange(vertex: ApplyVertex, trial: TrialPlan): Promise<v
   live?.setInstance(change.address.key, instance === undefined ? value : referencedValue(value, instance.block));
 }
 
-/** Only a read can confirm the creation of a doubted object. */
+/**
+ * Whether this is a creation whose object may still exist, because the plan looked for it with unknown provider
+ * settings. Only a read can decide that, so the trial plan leaves it open.
+ */
 function mayStillExist({ condition, address }: ResourceInstanceChange, { working }: ApplyRun): boolean {
   return condition === "objectIsGone" && working.getObject(address) !== undefined;
 }
@@ -76,7 +81,10 @@ interface Foreseen {
   readonly changed: readonly string[];
 }
 
-/** Undefined if the change is made as planned, or if that cannot be told yet. */
+/**
+ * Predict the value of an instance if its object is kept or updated in place. Returns undefined if the change has to be
+ * made as planned, or if that cannot be determined yet.
+ */
 async function foresee(
   vertex: ApplyVertex,
   instance: ConfiguredInstance,
@@ -101,7 +109,10 @@ async function foresee(
   return { value, changed: changed.map(([name]) => name) };
 }
 
-/** A lookup finds its object before the update, so the attributes that the update may change stay unknown. */
+/**
+ * Predict the result of a data source by reading it now. The read sees objects before their pending updates, so the
+ * attributes that those updates may change are set to unknown.
+ */
 async function foreseeRead(
   change: ResourceInstanceChange,
   instance: ConfiguredInstance,

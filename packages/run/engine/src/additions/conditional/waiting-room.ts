@@ -1,6 +1,6 @@
 import type { Vertex } from "../../graph/vertex.js";
 
-/** Holds steps of a walk back, and notices when the walk has stalled: some steps wait, and no work is under way. */
+/** Pauses steps of a graph walk, and detects when the walk has stalled: some steps are waiting, and none is running. */
 export class WaitingRoom<Reason> {
   readonly #waiting = new Map<Vertex, { readonly reason: Reason; readonly resume: (mayStart: boolean) => void }>();
   readonly #onStall: () => Promise<void>;
@@ -8,7 +8,9 @@ export class WaitingRoom<Reason> {
   #onIdle: (() => void) | undefined;
   #bug: { readonly error: unknown } | undefined;
 
-  /** `onStall` must release a step, or start work that will. */
+  /**
+   * `onStall` is called when the walk has stalled. It must release a waiting step, or start work that will release one.
+   */
   constructor(onStall: () => Promise<void>) {
     this.#onStall = onStall;
   }
@@ -21,7 +23,7 @@ export class WaitingRoom<Reason> {
     return this.#waiting.get(vertex)?.reason;
   }
 
-  /** Count `work` as under way until it ends. */
+  /** Count `work` as running until its promise settles. */
   track<T>(work: Promise<T>): Promise<T> {
     this.#running++;
     const remember = (error: unknown): void => {
@@ -31,7 +33,10 @@ export class WaitingRoom<Reason> {
     return work;
   }
 
-  /** Pause tracked work until `release`. False means that the step is skipped. */
+  /**
+   * Pause a step until `release` is called for it. The step must be running inside `track`. Resolves to false if the
+   * step must be skipped.
+   */
   wait(vertex: Vertex, reason: Reason): Promise<boolean> {
     this.#rest();
     return new Promise((resume) => this.#waiting.set(vertex, { reason, resume }));
@@ -46,7 +51,7 @@ export class WaitingRoom<Reason> {
     for (const vertex of this.#waiting.keys()) this.release(vertex, false);
   }
 
-  /** Wait for all tracked work, and throw what any of it has thrown. */
+  /** Wait for all tracked work to finish. If any of it has thrown, rethrow the first exception. */
   async close(): Promise<void> {
     await new Promise<void>((resolve) => {
       this.#onIdle = resolve;
@@ -59,7 +64,10 @@ export class WaitingRoom<Reason> {
     if (--this.#running <= 0) this.#checkSoon();
   }
 
-  /** A walk starts the successors of a step a few promises after its end, but before the event loop's next turn. */
+  /**
+   * Check for a stall in the next turn of the event loop. Checking at once would be too early, because the walk starts
+   * the dependents of a finished step only a few microtasks later.
+   */
   #checkSoon(): void {
     setImmediate(() => {
       if (this.#running > 0) return;

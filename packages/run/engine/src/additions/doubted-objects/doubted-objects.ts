@@ -17,7 +17,11 @@ import { configureProvider } from "../../walk/configure-provider.js";
 import { parseObject } from "../common/fields.js";
 import { readRemote } from "../common/read-remote.js";
 
-/** Look for the plan's doubted objects once their provider is configured, and before one is destroyed. */
+/**
+ * Wrap `execute` so that the apply checks the plan's "doubted" objects. Those are objects that a provider reported as
+ * gone while its settings were unknown, so it may have looked in the wrong place. Each is read again once its provider
+ * is configured, and before it is destroyed.
+ */
 export function withDoubtsChecked(execute: Executor, run: ApplyRun): Executor {
   const doubted = new Set(run.plan.doubtedObjects?.map(formatObject));
   if (doubted.size === 0) return execute;
@@ -30,8 +34,9 @@ export function withDoubtsChecked(execute: Executor, run: ApplyRun): Executor {
 }
 
 /**
- * Configure a provider, and look for its doubted objects before it changes anything. Later, a read by name could find
- * another block's new object, or the empty settings of a parent that was made again.
+ * Configure a provider, and then read the objects that it reported as gone while its settings were unknown. This must
+ * happen before the provider changes anything. Later, a read by name could find another block's new object, or the
+ * empty settings of a recreated parent.
  */
 async function configureAndLook(vertex: ProviderVertex, run: ApplyRun): Promise<Findings> {
   const { diagnostics, effects } = await run.providerFunctions.settle(() => configureProvider(vertex, run));
@@ -40,12 +45,16 @@ async function configureAndLook(vertex: ProviderVertex, run: ApplyRun): Promise<
     const provider = run.working.getResource(address)?.provider;
     return provider !== undefined && formatAbsProviderConfig(provider) === formatAbsProviderConfig(vertex.address);
   });
-  // The service may not be ready yet. An object that stays in the state is read again, and errors count then.
+  // Ignore read errors here, because the service may not be ready yet. An object that stays in the state is read again
+  // later, and errors are reported then.
   if (!hasErrors(diagnostics)) await Promise.all(own.map((object) => lookFor(object, run, new DiagnosticList())));
   return { diagnostics, effects: [] };
 }
 
-/** Read again the doubted objects that no change has dealt with. Only those that are really gone leave the state. */
+/**
+ * At the end of an apply, read the objects that the plan could not find with unknown provider settings, and for which
+ * it has no change. Those that are really gone are removed from the state.
+ */
 export async function settleDoubtedObjects(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
   const { plan, context } = run;
   if (plan.doubtedObjects === undefined) return;
@@ -53,7 +62,8 @@ export async function settleDoubtedObjects(run: ApplyRun, diags: DiagnosticSink)
   const settle = async (object: DoubtedObject): Promise<void> => {
     if ((await lookFor(object, run, diags)) !== "exists") return;
     const { address } = object;
-    // The next round plans with the real settings.
+    // If the object exists, the plan had no change for it because it is no longer declared. That does not hold if
+    // changes are deferred: the next round then plans the object with the real provider settings.
     const isOrphan = plan.mode === "normal" && plan.deferred.length === 0;
     if (isOrphan && wasOverwritten(object, run)) forget(object, run);
     else if (isOrphan) diags.add(stillExists(formatObject(object), "is no longer declared"));
@@ -80,7 +90,10 @@ function forget(object: DoubtedObject, run: ApplyRun): void {
   if (provider !== undefined) run.record({ kind: "object", in: "working", ...object, object: undefined, provider });
 }
 
-/** Destroy a doubted object if it exists. A provider whose settings are still unknown would only pretend to. */
+/**
+ * Destroy an object that the plan could not find, if a new read shows that it exists. If the provider's settings are
+ * still unknown, report an error, because the provider might report success without destroying anything.
+ */
 async function destroyDoubted(vertex: DestroyVertex, execute: Executor, run: ApplyRun): Promise<Findings> {
   const diags = new DiagnosticList();
   const answer = await lookFor(vertex.change, run, diags);
@@ -90,7 +103,10 @@ async function destroyDoubted(vertex: DestroyVertex, execute: Executor, run: App
   return { diagnostics: diags.items, effects: [] };
 }
 
-/** Ask a provider that has its real settings, and remove the object from the state if it is gone. */
+/**
+ * Read the object with the provider's real settings, and remove it from the state if it is gone. Returns `unknown` if
+ * the read fails or the settings are still unknown.
+ */
 async function lookFor(
   object: DoubtedObject,
   run: ApplyRun,

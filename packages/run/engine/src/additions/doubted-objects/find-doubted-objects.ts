@@ -7,10 +7,14 @@ import type { PlanResults } from "../../walk/plan/plan-results.js";
 import { objectsOf } from "../../walk/plan/state-objects.js";
 import type { AddedNotes } from "../common/added-notes.js";
 
-/** Record the objects that may still exist, and make their creation conditional. */
+/**
+ * Record the objects that a provider with unknown settings has reported as gone, since they may still exist. Their
+ * planned creation becomes conditional: the apply looks for the object again first.
+ */
 export function markDoubtedObjects(results: PlanResults, notes: AddedNotes, mode: PlanMode): void {
   notes.doubtedObjects = findDoubtedObjects(results, notes);
-  // The refresh has ended these records with their objects, which the apply puts back.
+  // The refresh dropped each object's "unconfirmed" record together with the object. Restore the record, because the
+  // apply puts the object back into the state.
   for (const { address, deposedKey } of notes.doubtedObjects) {
     const record = results.previousRun.getRecords(address).find(isUnconfirmed);
     if (record !== undefined && deposedKey === undefined) results.refreshed.setRecord(address, record);
@@ -22,12 +26,18 @@ export function markDoubtedObjects(results: PlanResults, notes: AddedNotes, mode
   );
 }
 
-/** For a destroy plan. No later apply would destroy what a provider with unknown settings has missed, because those settings go too. */
+/**
+ * For a destroy plan, put the objects that a provider with unknown settings did not find back into the state, so that
+ * the plan destroys them. No later run could, because this plan also destroys whatever supplies those settings.
+ */
 export function restoreDoubtedObjects({ refreshed, previousRun }: PlanResults, { doubtedObjects }: AddedNotes): void {
   if (doubtedObjects.length > 0) restoreObjects(refreshed, doubtedObjects, previousRun.snapshot());
 }
 
-/** For an exact plan, which forgets these objects as Terraform's does. */
+/**
+ * Warn that objects which a provider with unknown settings did not find may still exist. This is for a plan with
+ * `exact = true`, which drops them from the state as Terraform does.
+ */
 export function doubtWarning(results: PlanResults, notes: AddedNotes): readonly Diagnostic[] {
   const names = findDoubtedObjects(results, notes).map(formatObject);
   if (names.length === 0) return [];
@@ -36,8 +46,8 @@ export function doubtWarning(results: PlanResults, notes: AddedNotes): readonly 
 }
 
 /**
- * The objects that a provider with unknown settings has reported as gone. Most providers take such a setting as unset,
- * and so look in another region, account or cluster.
+ * The objects that a provider with unknown settings has reported as gone. They may still exist: most providers treat an
+ * unknown setting as unset, and so look in another region, account or cluster.
  */
 export function findDoubtedObjects(
   { previousRun, refreshed }: PlanResults,

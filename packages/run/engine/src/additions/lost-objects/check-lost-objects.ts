@@ -1,4 +1,6 @@
-// Grants, policies and attachments vanish with their parent. If it is replaced under the same name, no plan shows that.
+// Objects such as grants, policies and attachments vanish when their parent is destroyed. If the parent is replaced
+// under the same name, the plan shows no change for them. So the apply reads them at its end, and reports those that
+// are lost.
 
 import { getAttribute } from "@landform/cty";
 import type { ResourceInstanceChange } from "@landform/plan";
@@ -16,8 +18,9 @@ import { hasReadAll, type LostObject } from "./report-lost-objects.js";
 type Change = ResourceInstanceChange;
 
 /**
- * Keep the providers running that the check may need, and return the check, to be called after the walk. It lists what it finds in the state.
- * Undefined if nothing can be lost.
+ * Prepare the check for objects that vanish with a replaced parent, and keep their providers running for it. Call the
+ * returned function after the last change; it records the lost objects in the state and returns them. Returns undefined
+ * if this plan cannot lose any object.
  */
 export function prepareLostObjectsCheck(
   configVertices: readonly ConfigVertex[],
@@ -35,7 +38,10 @@ export function prepareLostObjectsCheck(
   };
 }
 
-/** An object that is gone may have taken its own children along, so those are read next. */
+/**
+ * Read the objects that refer to the `replaced` ones, and return those that are gone or changed. If one is gone, the
+ * objects that refer to it may have vanished too, so they are read next.
+ */
 async function findLostObjects(
   replaced: readonly Change[],
   children: Children,
@@ -49,7 +55,7 @@ async function findLostObjects(
     const [resource, provider] = [children.blocks.blockOf(change), children.providerOf(change)];
     if (resource === undefined || provider === undefined || seen.has(change)) return [];
     seen.add(change);
-    // After a failure, the values of a provider's settings may be missing.
+    // After a failed apply, start no further provider, because the values for its settings may be missing.
     const prepare = hasFailed ? undefined : () => start(provider);
     const damage = await closing.read({ resource, change, mayBeAsBefore: true }, prepare);
     if (!isDamage(damage) || !isLoss(damage, run)) return [];
@@ -65,7 +71,10 @@ async function findLostObjects(
   return lost.flat();
 }
 
-/** If the plan did not read the object, another value may be older drift. */
+/**
+ * Whether to blame the damage on the replacement. If the plan did not refresh all objects, a changed value may be older
+ * drift, so only a missing object or an emptied value counts.
+ */
 function isLoss(damage: Damage, run: ApplyRun): boolean {
   if (damage.kind === "gone" || hasReadAll(run)) return true;
   return damage.names.some((name) => isEmpty(plainData(getAttribute(damage.present, name))));

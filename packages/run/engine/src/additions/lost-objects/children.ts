@@ -14,7 +14,10 @@ export function isKept({ address, deposedKey, change: { action } }: Change): boo
   return address.resource.mode === "managed" && deposedKey === undefined && (action === "no-op" || action === "update");
 }
 
-/** Finds the kept objects that refer to others, and so may vanish with them. */
+/**
+ * Finds the objects that the plan keeps but that refer to a replaced object, and so may vanish with it. A grant on a
+ * replaced database is an example.
+ */
 export class Children {
   readonly blocks: ChangedBlocks;
   readonly #kept: readonly Change[];
@@ -28,15 +31,16 @@ export class Children {
       if (vertex.kind === "provider") this.#providers.set(formatAbsProviderConfig(vertex.address), vertex);
   }
 
-  /** The kept objects that depend on one of `parents` in any way. */
+  /** The objects that the plan keeps and that depend on one of `parents` in any way, even only through `depends_on`. */
   dependentsOf(parents: readonly Change[]): readonly Change[] {
     const blocks = new Set(parents.map(blockNameOf));
     return this.#kept.filter((each) => this.blocks.dependenciesOf(each).some((block) => blocks.has(block)));
   }
 
   /**
-   * The dependents that hold the name of one of `parents`, or whose block or provider reads it, each with that parent.
-   * `depends_on` alone is no reference.
+   * Map each kept object that refers to one of `parents` to that parent. An object refers to a parent if one of its
+   * arguments has the parent's name, or if its block or its provider configuration reads the parent. `depends_on` alone
+   * does not count.
    */
   of(parents: readonly Change[]): ReadonlyMap<Change, Change> {
     const byName = new Map<string, Change[]>();
@@ -70,12 +74,15 @@ export class Children {
     const object = action === "create" ? after : before;
     const schema = this.blocks.schemaOf(parent);
     const names = namesOf(object, schema);
-    // Without a recognized name, any argument may be one.
+    // If no argument is recognized as the parent's name, treat every string argument as a possible name.
     const texts = names.length > 0 ? names : argumentTexts(object, schema);
     return new Set([...handlesOf(object), ...texts.map(({ text }) => text)]);
   }
 
-  /** The texts of its arguments, and their parts: the secret `kv/app` belongs to the mount `kv`. */
+  /**
+   * The strings in the child's arguments, and their segments. For example, the Vault secret `kv/app` gives `kv`, which
+   * is the name of its mount.
+   */
   #textsOf(child: Change): readonly string[] {
     const texts = argumentTexts(child.change.before, this.blocks.schemaOf(child));
     return texts.flatMap(({ text }) => [text, ...text.split(/[/:.]/)]);

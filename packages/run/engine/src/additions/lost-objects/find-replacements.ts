@@ -7,8 +7,8 @@ import { argumentTexts, namesOf } from "../common/object-names.js";
 type Change = ResourceInstanceChange;
 
 /**
- * For each change that destroys an object which the plan makes again, the change that makes it. Those are two changes if
- * the object keeps its name at another address.
+ * Map each change that destroys an object to the change that creates the object again. For a replacement, both are the
+ * same change. They differ if an object is deleted and one with the same name is created at another address.
  */
 export function findReplacements({ plan, schemas }: ApplyRun): ReadonlyMap<Change, Change> {
   const successors = new Map(plan.changes.filter(({ change }) => isReplace(change.action)).map((each) => [each, each]));

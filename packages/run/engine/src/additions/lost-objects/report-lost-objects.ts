@@ -8,7 +8,7 @@ import { acceptAdvice } from "../common/list-unconfirmed.js";
 
 export interface LostObject {
   readonly change: ResourceInstanceChange;
-  /** The replaced or lost object that it refers to. */
+  /** The replaced or vanished object that the lost object refers to. */
   readonly parent: ResourceInstanceChange;
   readonly damage: Damage;
 }
@@ -16,8 +16,11 @@ export interface LostObject {
 const mostLines = 50;
 
 /**
- * Lost objects fail the apply, unless it is exact or its next round restores them. A read shows neither the cause nor whether
- * an object holds data, so the report claims no cause and prints no trigger.
+ * Report the objects that are gone or changed after a replacement. This is an error, or a warning if the plan has
+ * `exact = true` or its next round will restore them.
+ *
+ * A read shows neither why an object vanished nor whether it holds data. So the message claims no cause, and does not
+ * suggest a `replace_triggered_by`.
  */
 export function reportLostObjects(
   lost: readonly LostObject[],
@@ -27,7 +30,8 @@ export function reportLostObjects(
   if (lost.length === 0) return [];
   const { plan, context } = run;
   const isRound = plan.deferred.length > 0;
-  // The next round refreshes as this one has, and restores only what it reads.
+  // The next round restores the objects only if it refreshes them all, and it uses the same refresh options as this
+  // one.
   const isRestoredNext = isRound && plan.isLastRound !== true && hasReadAll(run) && !hasFailed && !run.isStopping();
   const command = `${commandFor(context.dialect.target)} apply${isRound ? " -rounds" : ""}`;
   const addresses = lost.map(({ change }) => formatObject(change));

@@ -10,9 +10,11 @@ import { splitByPlace } from "./provider-places.js";
 import { type Leaving, likelySuccessions, type Succession, successionsByName } from "./successions.js";
 
 /**
- * Make an object that takes the name of another wait until that name is free. Terraform orders the two only through the change
- * of a shared dependency, which an earlier round, or a failed apply with conditional replacements, may have made.
- * Needs all other orders.
+ * Add edges so that an object which takes the name of another waits until that object is destroyed or renamed.
+ *
+ * Terraform orders the two only by chance, through the change of a dependency that they share. That change may be
+ * missing from this plan, because an earlier round or a failed apply has already made it. Run this after all other
+ * edges are added.
  */
 export function connectNameReusers(draft: GraphDraft<Vertex>, input: ApplyGraphInput): void {
   const { plan } = input;
@@ -27,7 +29,8 @@ export function connectNameReusers(draft: GraphDraft<Vertex>, input: ApplyGraphI
   if (leaving.length === 0 || made.length === 0) return;
   const blocks = new ChangedBlocks(plan.changes, vertices.filter(isConfigVertex), input);
   const madeByType = Map.groupBy(made, typeOf);
-  // A guess must not make a Stack destroy a removed instance before its former dependents are done.
+  // In a Terraform Stack, a removed component instance is destroyed only after its former dependents have changed. A
+  // mere guess about a reused name must not move that destruction forward.
   const removed = new Set(plan.removedInstances);
   const isInDeclaredInstance = ({ change }: Leaving) =>
     removed.size === 0 || !removed.has(stackInstanceOf(change.address));
@@ -46,14 +49,17 @@ export function connectNameReusers(draft: GraphDraft<Vertex>, input: ApplyGraphI
 
 const nameWaitLabel = "after a name is free";
 
-/** Whether heirs wait at `vertex` for the objects that hold their name. */
+/** Whether `vertex` is a barrier at which objects wait until the names that they reuse are free. */
 export function isNameWait(vertex: Vertex): boolean {
   return vertex.kind === "barrier" && vertex.label === nameWaitLabel;
 }
 
 const typeOf = ({ change }: Leaving): string => change.address.resource.type;
 
-/** A quick test for a possible rename, which spares most updates the search for their names. */
+/**
+ * Whether an update changes any top-level string, and so may be a rename. This cheap test avoids the search for the
+ * object's name in most updates.
+ */
 function changesText({ change: { change } }: ApplyVertex): boolean {
   if (change.action !== "update") return false;
   const after = asMap(withoutMarks(change.after).value);
@@ -63,7 +69,10 @@ function changesText({ change: { change } }: ApplyVertex): boolean {
   });
 }
 
-/** A barrier keeps the number of edges linear. */
+/**
+ * The edges that make each of `nameReusers` wait for all of `leaving`. They go through one barrier vertex, so that n
+ * and m objects need n + m edges and not n × m.
+ */
 function edgesOf({ leaving, nameReusers }: Succession, draft: GraphDraft<Vertex>): readonly OptionalEdge[] {
   if (leaving.length === 0 || nameReusers.length === 0) return [];
   const barrier: BarrierVertex = { kind: "barrier", label: nameWaitLabel };

@@ -1,5 +1,6 @@
-// No schema says which argument is unique, or where. A needless wait can be an outage, but a missing one can lose the
-// object, so every doubt counts as "the same name, in the same place".
+// Guesses which argument is an object's name, and within which scope that name must be unique, because no provider
+// schema says so. A needless wait can prolong an outage, but a missing one can lose an object. So in doubt, two objects
+// count as having the same name in the same scope.
 
 import { formatPath, type Path, pathsEqual, type Value } from "@landform/cty";
 import type { BlockSchema } from "@landform/schema";
@@ -7,7 +8,10 @@ import { type ArgumentText, argumentTexts, delimited, identifiersOf, isInId, nam
 
 const ownNames = [".name", ".metadata[0].name", ".filename"];
 
-/** An ID often omits these, or has a text that another argument has too. */
+/**
+ * Arguments that always count as part of a name's scope. They are listed because the ID often does not reveal them: it
+ * omits them, or their value also occurs in another argument.
+ */
 const placeArguments = [
   ".namespace",
   ".metadata[0].namespace",
@@ -19,13 +23,19 @@ const placeArguments = [
   ".set_identifier",
 ];
 
-/** Beside a generated ID, only these show that a name belongs to another parent. */
+/**
+ * Arguments that name an object's parent. If the service generates the ID, only these can show that two equal names
+ * belong to different parents.
+ */
 const parentArgument = /^\.(?:parent|(?:parent|vpc|project|account|api|rest_api|user_pool|realm)_id)$/;
 
-/** The partition, service, region and account. */
+/** Matches the start of an ARN: its partition, service, region and account. */
 const arnPrefix = /^arn:(?:[^:]*:){4}/;
 
-/** The argument `name`. Without one, each argument with which the ID ends may be the name. */
+/**
+ * The arguments that may be the object's name: `name`, `metadata.name` or `filename`. If it has none of those, they are
+ * the longest arguments with which its ID ends.
+ */
 export function possibleNames(object: Value, schema: BlockSchema): readonly ArgumentText[] {
   const names = namesOf(object, schema);
   const [own] = ownNames.flatMap((wanted) => names.filter(({ path }) => formatPath(path) === wanted));
@@ -34,14 +44,18 @@ export function possibleNames(object: Value, schema: BlockSchema): readonly Argu
   return names.filter(({ text }) => text.length === longest);
 }
 
-/** The arguments that prove where the name at `namePaths` is unique, such as the database of a schema. */
+/**
+ * The arguments that give the scope in which the name at `namePaths` is unique, such as the database that contains a
+ * schema.
+ */
 export function scopeOf(object: Value, namePaths: readonly Path[], schema: BlockSchema): readonly ArgumentText[] {
   const all = argumentTexts(object, schema);
   const name = all.find(({ path }) => namePaths.some((each) => pathsEqual(each, path)));
   if (name === undefined) return [];
   const others = all.filter((each) => each !== name);
   const ids = identifiersOf(object).map((id) => delimited(withoutLast(name.text, id.replace(arnPrefix, ""))));
-  // If a database and its owner are both called "shop", the ID does not show which of them it has.
+  // An argument counts only if no other has the same value. If a schema's database and its owner are both called
+  // "shop", the ID does not show which of the two it contains.
   const isPartOfId = (argument: ArgumentText): boolean =>
     ids.some((id) => id.includes(delimited(argument.text))) &&
     !others.some((other) => other !== argument && other.text === argument.text);

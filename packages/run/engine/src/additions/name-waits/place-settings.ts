@@ -1,9 +1,13 @@
-// The settings of a provider that say where it works.
+// Extracts the provider settings that say where a provider manages its objects, such as the region, account or host.
+// Objects in different places can have the same name.
 
 import { type Type, type Value, walkValue } from "@landform/cty";
 import { scalarOf } from "../common/object-names.js";
 
-/** Two configurations work in different places if a setting of one of these kinds differs, or if only one has the kind. */
+/**
+ * Patterns for the names of provider settings that select a place, by kind. Two provider configurations work in
+ * different places if such a setting differs, or if only one of them has a setting of that kind.
+ */
 const kinds = {
   region: /^region$/,
   account:
@@ -12,31 +16,40 @@ const kinds = {
   port: /^port$/,
   context: /^config_context(?:_cluster)?$/,
 };
-/** A Kubernetes configuration file counts only if both name one. */
+/** The path of a kubeconfig file. It distinguishes two provider configurations only if both set it. */
 const fileSetting = /^config_paths?$/;
-/** AWS's token service and Helm's registries are only for signing in, so their addresses do not say where objects are. */
+/**
+ * The settings for AWS's token service and Helm's registries. They are only used for signing in, so their addresses do
+ * not say where objects are.
+ */
 const signInSetting = /^(?:sts|registry|registries)$/;
 
-/** The facts of `placeFacts` that say nothing about a global object. */
+/** The names of the facts about a provider's region. They are ignored for a global object, such as an IAM role. */
 export const regionFacts = ["region", "has region"];
 
 interface Setting {
-  /** The attributes that lead to it, as `kubernetes` and `host` do in Helm's settings. */
+  /** The attribute names on the path to the setting, such as `["kubernetes", "host"]` in the Helm provider. */
   readonly names: readonly string[];
   readonly value: Value;
 }
 
-/** A name and a text. Two configurations work in different places if they have different texts for one name. */
+/**
+ * One fact about where a provider works, such as `["region", "eu-west-1"]`. Two provider configurations work in
+ * different places if they have different texts under the same name.
+ */
 type Fact = readonly [name: string, text: string];
 
-/** Where a provider with these settings works. A fact that depends on an unknown value is left out. */
+/**
+ * List the facts about where a provider with these settings works, such as its region and account. A fact that depends
+ * on an unknown value is left out.
+ */
 export function placeFacts(settings: Value, homeDirectory?: string): readonly Fact[] {
   const given = givenSettings(settings);
   const values = [...Map.groupBy(given, ({ names }) => names.join(".").replace("config_paths", "config_path"))];
   return [...values.flatMap(([name, found]) => valueFacts(name, found, homeDirectory)), ...presenceFacts(given)];
 }
 
-/** The settings that are neither null nor empty, and the blocks that are unknown. */
+/** The provider settings that are set: non-empty strings, numbers, and unknown values or blocks. */
 function givenSettings(settings: Value): readonly Setting[] {
   const given: Setting[] = [];
   walkValue(settings, (path, value) => {
@@ -54,11 +67,14 @@ function valueFacts(name: string, found: readonly Setting[], homeDirectory: stri
   if (texts.length < found.length) return [];
   if (isOf(fileSetting)) return [[name, texts.map((text) => canonicalFile(text, homeDirectory)).join()]];
   if (isOf(kinds.context)) return [[name, texts.join()]];
-  // Several values, such as the allowed accounts, prove nothing.
+  // A setting with several values, such as `allowed_account_ids`, does not identify one place.
   return texts.length === 1 && Object.values(kinds).some(isOf) ? texts.map((text) => [name, canonical(text)]) : [];
 }
 
-/** Whether each kind is set. An unknown value may still be null, and an unknown block may hold any setting. */
+/**
+ * One fact for each kind of setting, such as `["has region", "yes"]`. The fact is left out if unknown values decide it:
+ * an unknown setting may turn out null, and an unknown block may contain any setting.
+ */
 function presenceFacts(given: readonly Setting[]): readonly Fact[] {
   const hasUnknownBlock = given.some(({ value }) => isBlock(value.type));
   return Object.entries(kinds).flatMap(([kind, pattern]): readonly Fact[] => {
@@ -76,13 +92,19 @@ function isBlock(type: Type): boolean {
   return "element" in type ? isBlock(type.element) : type.kind === "object" || type.kind === "dynamic";
 }
 
-/** Providers expand `~`, so `~/.kube/config` is the same file with and without `pathexpand`. */
+/**
+ * Normalize a file path for comparison. Providers expand `~`, so `~/.kube/config` is the same file with and without
+ * `pathexpand`.
+ */
 function canonicalFile(file: string, homeDirectory = "~"): string {
   const expanded = file.replace(/^~(?=[/\\])/, () => homeDirectory);
   return expanded.replace(/[/\\]+/g, "/").replace(/^\.\//, "");
 }
 
-/** Two roles of one account reach the same objects, as do two spellings of one host. */
+/**
+ * Normalize a setting for comparison. A role's ARN becomes its account, because all roles of an account reach the same
+ * objects. `localhost` becomes `127.0.0.1`.
+ */
 function canonical(text: string): string {
   if (text.startsWith("arn:")) return text.split(":")[4] ?? text;
   return text.toLowerCase().replace("localhost", "127.0.0.1").replace(/\/$/, "");

@@ -8,7 +8,10 @@ import type { Leaving, Succession } from "./successions.js";
 
 type Places = Required<Plan>["providerPlaces"];
 
-/** See `Plan.providerPlaces`. It has numbers in place of values, because a setting may be secret or ephemeral. */
+/**
+ * For `Plan.providerPlaces`: record where each provider configuration works, such as its region and account. Each
+ * distinct value is replaced by a number, because a setting may be secret or ephemeral and only equality matters.
+ */
 export function providerPlaces(
   changes: readonly ResourceInstanceChange[],
   settings: ReadonlyMap<string, Value>,
@@ -35,7 +38,10 @@ export function providerPlaces(
   return places;
 }
 
-/** Pair the leaving objects with the heirs whose providers may work in the same place. */
+/**
+ * Split `succession` by provider, so that an object waits for a name only if its provider may work in the same place,
+ * such as the same region and account, as that of the object which frees the name.
+ */
 export function splitByPlace(succession: Succession, { providerPlaces: places }: Plan): readonly Succession[] {
   if (places === undefined) return [succession];
   const groups = Map.groupBy(
@@ -54,7 +60,10 @@ export function splitByPlace(succession: Succession, { providerPlaces: places }:
 
 const providerOf = ({ provider }: ResourceInstanceChange): string => formatAbsProviderConfig(provider);
 
-/** The ARN of a global object, such as an IAM role, has no region. */
+/**
+ * The provider settings that do not limit where this object's name is unique. That is the region for a global object,
+ * such as an IAM role, whose ARN has no region.
+ */
 function irrelevantSettings({ change }: Leaving): readonly string[] {
   return attributeText(change.change.before, "arn")?.split(":")[3] === "" ? regionFacts : [];
 }

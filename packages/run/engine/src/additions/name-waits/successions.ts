@@ -16,16 +16,21 @@ import { argumentsAt, blocksIn, type ChangedBlocks } from "../common/changed-blo
 import { isChangedIn, namesOf, unmarked } from "../common/object-names.js";
 import { possibleNames, scopeOf } from "./name-and-scope.js";
 
-/** A destruction, or an update that may rename its object. */
+/** A step that may free a name: a destruction, or an update that may rename its object. */
 export type Leaving = ApplyVertex | DestroyVertex;
 
-/** The `nameReusers` take what the `leaving` objects give up. All are of one type. */
+/**
+ * A group of steps in which the `nameReusers` take a name that the `leaving` objects free, and so must wait for them.
+ * All are of one resource type.
+ */
 export interface Succession {
   readonly leaving: readonly Leaving[];
   readonly nameReusers: readonly ApplyVertex[];
 }
 
-/** The objects that take the name of another, in its scope. */
+/**
+ * Pair the steps that free a name with the steps that take the same name in the same scope, such as the same database.
+ */
 export function successionsByName(
   leaving: readonly Leaving[],
   nameReusers: readonly ApplyVertex[],
@@ -44,7 +49,10 @@ export function successionsByName(
   );
 }
 
-/** After a round, the arguments that force some replacement of a type count as a name too. */
+/**
+ * Guess further pairs of a destroyed object and one that may reuse its name, for a plan that may follow an earlier
+ * round of `apply -rounds`. Here any argument that forces a replacement in the same resource type counts as a name.
+ */
 export function likelySuccessions(
   leaving: readonly Leaving[],
   nameReusers: readonly ApplyVertex[],
@@ -60,7 +68,7 @@ export function likelySuccessions(
     namesOf(change.change.before, blocks.schemaOf(change)).map(({ path }) => path);
   const deleted = destroyed.filter(({ change }) => change.change.action === "delete");
   const created = nameReusers.filter(({ change }) => change.change.action === "create");
-  // A new object without a known name may be the heir of any deleted one.
+  // A new object whose name is still unknown may reuse the name of any deleted object.
   const nameless = groupByPaths(deleted, names).map(({ paths, members }) => ({
     leaving: members,
     nameReusers: created.filter(({ change }) => keyAt(paths, change.change.after) === undefined),
@@ -68,7 +76,10 @@ export function likelySuccessions(
   return [...byForcing, ...nameless];
 }
 
-/** An unknown scope may be the present one, unless it comes from a new object. */
+/**
+ * Keep only the pairs whose names may be in the same scope, such as the same database. An unknown scope may equal the
+ * old object's, unless its value comes from an object that the plan creates.
+ */
 function splitByScope(
   { leaving, nameReusers }: Succession,
   namePaths: readonly Path[],
@@ -91,7 +102,10 @@ function splitByScope(
   );
 }
 
-/** When a `count` list shifts, its objects are renamed, and pass their names on whatever else differs between them. */
+/**
+ * Pair the instances of a `count` list that pass names to each other, as when its items shift by one index. They wait
+ * for each other even if their scopes differ.
+ */
 function shiftsIn({ leaving, nameReusers }: Succession): readonly Succession[] {
   const listOf = ({ change }: Leaving): string => formatAbsResource(change.address);
   const renamed = leaving.filter(({ kind, change }) => kind === "apply" && typeof change.address.key === "number");
@@ -102,7 +116,7 @@ function shiftsIn({ leaving, nameReusers }: Succession): readonly Succession[] {
   }));
 }
 
-/** Pair the heirs with the objects whose present values at `paths` they get. */
+/** Pair each leaving object with the objects whose planned values at `paths` equal its current ones. */
 function matchAt(paths: readonly Path[], { leaving, nameReusers }: Succession): readonly Succession[] {
   const byKey = Map.groupBy(nameReusers, ({ change }) => keyAt(paths, change.change.after));
   return [...Map.groupBy(leaving, ({ change }) => keyAt(paths, change.change.before))].flatMap(([key, old]) => {
@@ -115,7 +129,10 @@ function changedAt(paths: readonly Path[], nameReusers: readonly ApplyVertex[]):
   return nameReusers.filter(({ change: { change } }) => keyAt(paths, change.after) !== keyAt(paths, change.before));
 }
 
-/** Undefined if the values are unknown, or all null. */
+/**
+ * The values of `object` at `paths`, as one string for comparison. Undefined if any of them is unknown, or if all are
+ * null.
+ */
 function keyAt(paths: readonly Path[], object: Value): string | undefined {
   const parts = paths.map((path) => valueAt(unmarked(object), path) ?? dynamicNull);
   if (parts.every(({ kind }) => kind === "null") || !parts.every((part) => isWhollyKnown(part))) return undefined;

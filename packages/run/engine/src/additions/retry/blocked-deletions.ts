@@ -8,13 +8,19 @@ import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { provisioningBeforeDestroying } from "../../walk/apply/provisioning-before-destroying.js";
 import { blockNameOf } from "../common/changed-blocks.js";
 
-/** Deletions, and the updates of their former dependents. The graph puts each deletion first, while its object may be in use. */
+/**
+ * Deletions that may fail because their objects are still in use, and the updates that would stop using them. The graph
+ * runs each deletion before those updates, as Terraform does.
+ */
 export interface BlockedDeletions {
   readonly deletions: readonly DestroyVertex[];
   readonly updates: readonly ApplyVertex[];
 }
 
-/** The pairs among `vertices`. */
+/**
+ * Among `vertices`, find the deletions and the updates of objects that depended on the deleted ones according to the
+ * state.
+ */
 export function findBlockedDeletions(vertices: readonly Vertex[], run: ApplyRun): BlockedDeletions {
   const deletions = vertices.filter((vertex) => isPlainDeletion(vertex, run));
   if (deletions.length === 0) return { deletions, updates: [] };
@@ -24,7 +30,10 @@ export function findBlockedDeletions(vertices: readonly Vertex[], run: ApplyRun)
   return { deletions: deletions.filter(({ change }) => used.has(blockNameOf(change))), updates };
 }
 
-/** A deletion with provisioners or actions is not plain, because a second attempt would run those again. */
+/**
+ * Whether `vertex` is an ordinary deletion that is safe to retry. One with provisioners or actions is not, because a
+ * second attempt would run those again.
+ */
 export function isPlainDeletion(vertex: Vertex, run: ApplyRun): vertex is DestroyVertex {
   if (vertex.kind !== "destroy" || vertex.change.change.action !== "delete") return false;
   const { address } = vertex.change;
@@ -44,7 +53,10 @@ function formerDependencies({ change }: ApplyVertex, { plan, context }: ApplyRun
   return withinStackComponent(context.config, change.address.module[0]?.name, stored);
 }
 
-/** Advice for failed deletions whose updates could not go first. */
+/**
+ * A warning that suggests `create_before_destroy` if a deletion has failed, and the update of an object that used the
+ * deleted one was skipped as a result.
+ */
 export function waitingUpdateWarning(
   { deletions: [deletion], updates }: BlockedDeletions,
   run: ApplyRun,

@@ -17,19 +17,22 @@ import {
 
 export interface ApplyWalk extends Walk<Vertex> {
   readonly run: ApplyRun;
-  /** Called before the last walk, if no failure is left. */
+  /** Called just before the failed deletions are retried, if nothing else has failed. */
   readonly onRecovery: () => void;
 }
 
 /**
- * Walk an apply's graph. If a deletion fails while the update of a former dependent waits for it, walk twice more: once to
- * make those updates, and once to try the deletion again and finish the rest. An exact plan gets only the advice.
+ * Walk the apply graph, and retry deletions that may have failed because their objects were still in use.
+ *
+ * If a deletion fails while the update of an object that used it is still waiting, the graph is walked twice more: once
+ * to make those updates, and once to retry the deletion and finish the rest. With `exact = true` there is no retry,
+ * only a warning with advice.
  */
 export async function walkWithRetry(graph: Graph<Vertex>, walking: ApplyWalk, diags: DiagnosticList): Promise<void> {
   const { run } = walking;
   if (findBlockedDeletions(graph.vertices, run).updates.length === 0) return walk(graph, walking, diags);
   const walks = new RepeatedWalks(graph, walking);
-  /** Among the failed deletions, and the updates that `accepts`. */
+  /** Find the failed deletions, paired with the updates of their former dependents for which `accepts` is true. */
   const findBlocked = (accepts: (update: Vertex) => boolean) =>
     findBlockedDeletions(
       graph.vertices.filter((vertex) => (vertex.kind === "destroy" ? walks.hasFailed(vertex) : accepts(vertex))),
@@ -53,7 +56,10 @@ export async function walkWithRetry(graph: Graph<Vertex>, walking: ApplyWalk, di
     );
 }
 
-/** A deletion that comes after an update may undo it, as with two grants that overlap. Its first error then counts. */
+/**
+ * Retry the failed deletions, and then check that they have not undone the updates, as revoking one of two overlapping
+ * grants would. If they have, the errors of the first attempts are reported too.
+ */
 async function retry(
   { deletions, updates }: BlockedDeletions,
   walks: RepeatedWalks,
@@ -73,20 +79,29 @@ async function retry(
   diags.addAll([error, ...attempts.flatMap(({ vertex, first }) => (walks.hasFailed(vertex) ? [] : first))]);
 }
 
-/** To `pass` a vertex lets its dependents start, and to `hold` it skips them. Either leaves it to a later walk. */
+/**
+ * What one walk does with a vertex. `pass` leaves the vertex to a later walk but lets its dependents run. `hold` leaves
+ * both the vertex and its dependents to a later walk.
+ */
 type Treatment = "execute" | "pass" | "hold";
 
-/** Only the updates overtake the deletions. A creation may need a name that those free, and a read must not find their objects. */
+/**
+ * In the walk before the retry, only `updates` run ahead of the failed deletions. Other changes wait: a creation may
+ * need a name that a deletion frees, and a data source must not find an object that is about to be deleted.
+ */
 function treatmentBeforeRetry(vertex: Vertex, updates: ReadonlySet<Vertex>, run: ApplyRun): Treatment {
   if (isPlainDeletion(vertex, run)) return "pass";
   return isChange(vertex) && !updates.has(vertex) ? "hold" : "execute";
 }
 
-/** Walks one graph several times, and executes no vertex again that is done or has failed. */
+/**
+ * Walks one graph several times. A vertex that has succeeded or failed is not run again, unless `reopen` is called for
+ * it.
+ */
 class RepeatedWalks {
   readonly #graph: Graph<Vertex>;
   readonly #walking: ApplyWalk;
-  /** In the order in which the vertices have ended. */
+  /** The diagnostics of each vertex that has run, in the order in which the vertices finished. */
   readonly #results = new Map<Vertex, readonly Diagnostic[]>();
 
   constructor(graph: Graph<Vertex>, walking: ApplyWalk) {
@@ -110,7 +125,10 @@ class RepeatedWalks {
     return !this.isOpen(vertex) && !this.hasFailed(vertex);
   }
 
-  /** Returns the diagnostics of the attempt that no longer counts. */
+  /**
+   * Forget the result of `vertex`, so that the next walk runs it again. Returns the diagnostics of the forgotten
+   * attempt.
+   */
   reopen(vertex: Vertex): readonly Diagnostic[] {
     const diagnostics = this.#results.get(vertex) ?? [];
     this.#results.delete(vertex);
@@ -127,7 +145,7 @@ class RepeatedWalks {
     const onEnd = (vertex: Vertex, findings: Findings): void => {
       if (findings !== passed && findings.isSkipped !== true) this.#results.set(vertex, findings.diagnostics);
     };
-    // A later walk may need any provider again.
+    // Keep the providers running, because a later walk may need any of them again.
     return walk(this.#graph, { ...this.#walking, execute, onEnd, releasesProviders: false }, new DiagnosticList());
   }
 }

@@ -8,8 +8,9 @@ import { isTriggered } from "../../resource/replace-triggers.js";
 import { blockOf, destructionOf, type Round, type WaitingObject, waitingObjects } from "./round.js";
 
 /**
- * Taint the waiting objects whose `replace_triggered_by` this round fires. The state then has the duty to replace them,
- * whichever command or tool plans next.
+ * Taint the objects whose changes are deferred to a later round, but whose `replace_triggered_by` fires in this one.
+ * The trigger will not fire again, so the taint makes sure that the next plan replaces them, whichever command or tool
+ * makes it.
  */
 export function taintTriggered(round: Round): readonly Diagnostic[] {
   const staying = round.run.results.deferred.filter(({ change }) => change.change.action !== "delete");
@@ -40,7 +41,7 @@ function fires({ config }: ResourceVertex, { address }: WaitingObject, { run }: 
   const key = address.key === undefined ? dynamicUnknown : instanceKeyValue(address.key);
   const scope = run.scopes.in(module, { countIndex: key, eachKey: key });
   const planned = { results: run.results, dialect: run.context.dialect };
-  // A trigger that is deferred has no change yet, which is no error here.
+  // Discard the diagnostics: a trigger that is itself deferred has no planned change yet, which is not an error here.
   return isTriggered(config.lifecycle.replaceTriggeredBy, module, scope, planned, new DiagnosticList());
 }
 
@@ -53,8 +54,9 @@ function taint({ address, stored }: WaitingObject, { run }: Round): void {
 }
 
 /**
- * With `create_before_destroy`, the old objects of `usedBlocks` outlive this round, because their users have to leave
- * them first. A replacement then leaves a deposed object, whose deletion is deferred.
+ * Defer the `create_before_destroy` deletions in `usedBlocks`, the blocks on which deferred objects depend. Those
+ * dependents must be updated before the old objects go. A replacement therefore leaves a deposed object, which a later
+ * round deletes.
  */
 export function keepOldObjects(round: Round, usedBlocks: ReadonlySet<string>): void {
   const { results } = round.run;
@@ -71,7 +73,7 @@ function deletionOfOld(
   { address, provider, change: { before } }: ResourceInstanceChange,
   { run }: Round,
 ): ResourceInstanceChange {
-  // A random key would make two plans of the same change differ.
+  // Use the first free number as the deposed key. A random key would make two plans of the same change differ.
   const keyOf = (count: number): string => count.toString(16).padStart(8, "0");
   let count = 1;
   while (run.results.refreshed.getObject(address, keyOf(count)) !== undefined) count++;

@@ -13,12 +13,15 @@ import { acts, blockOf, type Round, roundOf } from "./round.js";
 import { passingNames } from "./urgent-replacements.js";
 
 /**
- * Decide where a plan with deferred changes ends, so that all rounds together have the result of one apply.
+ * Decide which changes of a plan are applied in this round and which are deferred, so that all rounds together have the
+ * same result as a single apply.
  *
- * 1. What belongs with a deferred change is deferred too, unless the next round needs it.
- * 2. What the needed changes owe to the waiting objects goes into the state, as a taint or a deposed object.
- * 3. What the state cannot carry is an error, and so is a deferred deletion that holds up a data source.
- *    `reasonNotToWait` is set if a plan without waiting providers may avoid the error.
+ * - A change that must be made together with a deferred one is deferred too, unless the next plan needs its result.
+ * - If a change in this round requires a later replacement or deletion, the state records that as a taint or a deposed
+ *   object.
+ * - It is an error if the state cannot record such a requirement, or if a data source waits for a deferred deletion.
+ *   `notes.reasonNotToWait` is set if planning with unknown provider settings, instead of deferring, may avoid the
+ *   error.
  */
 export async function cutRound(
   graph: Graph<ConfigVertex>,
@@ -41,7 +44,10 @@ export async function cutRound(
   else notes.reasonNotToWait = repeatedSource(round, needed);
 }
 
-/** Whether a provider waits for settings, and none of those can come from another root that is not applied yet. */
+/**
+ * Whether changes are deferred because a provider's settings are unknown, and those settings come from this root
+ * module, not from another one that has yet to be applied.
+ */
 function waitsForOwnSettings({ run, blocks }: Round, needed: ReadonlySet<string>): boolean {
   const readsOtherRoots =
     run.context.foreseeRead !== undefined &&
@@ -53,7 +59,11 @@ function waitsForOwnSettings({ run, blocks }: Round, needed: ReadonlySet<string>
   );
 }
 
-/** Describes a change that the next round would repeat, if that runs a provisioner again or leaves the settings unknown. */
+/**
+ * Describe a block that must be applied in this round but changes in every plan, as with `timestamp()`. It is reported
+ * only if repeating its change in the next round would run a provisioner again, or leave the provider settings unknown
+ * again.
+ */
 function repeatedSource({ run, blocks, inputsOf }: Round, needed: ReadonlySet<string>): string | undefined {
   const changes = run.results.changes.filter((change) => acts(change) && needed.has(blockOf(change)));
   const createsSomething = changes.some(({ change }) => change.action === "create");

@@ -13,23 +13,24 @@ import { EphemeralUsers } from "./ephemeral-users.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
 
-/** What the deferred changes involve. */
+/** What the changes that are deferred so far depend on or share with others. */
 interface Waiting {
-  /** The blocks that their existing objects depend on. */
+  /** The blocks on which the existing objects of the deferred changes depend. */
   readonly usedBlocks: Set<string>;
-  /** The types of their existing objects, by `typeOf`. */
+  /** The resource types of the existing objects of the deferred changes, as `typeOf` gives them. */
   readonly types: Set<string>;
   readonly ephemerals: EphemeralUsers;
 }
 
 /**
- * Defer every change that belongs with a deferred one, unless its block is `needed`. Returns the blocks on which the
- * waiting objects depend.
+ * Defer every change that must be made in the same round as a deferred one, unless its block is `needed` for the next
+ * plan. Returns the blocks on which the deferred objects depend.
  */
 export function deferRelated(round: Round, needed: ReadonlySet<string>): ReadonlySet<string> {
   const { results } = round.run;
   const waiting: Waiting = { usedBlocks: new Set(), types: new Set(), ephemerals: new EphemeralUsers() };
-  // These objects may give up a name in this round, which is free only in the next.
+  // An existing object that changes in this round may free its name. Other objects of its type might take that name, so
+  // they wait for the next round.
   for (const change of results.changes.filter(mayJoinDeferred(round.run)))
     if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
   for (let seen = 0; seen < results.deferred.length;) {
@@ -56,7 +57,10 @@ function addWaiting(waiting: Waiting, deferred: readonly DeferredChange[], round
   for (const { change, address } of deferred) waiting.ephemerals.add(ephemeralsSentBy(change, round), address);
 }
 
-/** `isRelated` is false in a component of a Stack that has no deferred change. */
+/**
+ * Whether `change` must be deferred along with the changes that already are. `isRelated` is false only in a Terraform
+ * Stack, for a component that has no deferred change.
+ */
 function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round, isRelated: boolean): boolean {
   const { results, context } = round.run;
   const { module, resource } = change.address;
@@ -68,10 +72,11 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
     return isUsed || isUnsure || results.hasDeferred(module, storedObject(change, round)?.dependencies ?? []);
   const block = round.blocks.get(name);
   if (block === undefined || action === "forget") return false;
-  // One apply would replace, update or destroy the waiting object in step with this change.
+  // A deferred object depends on this one, and a single apply would replace, update or destroy both together.
   const affectsUsers = isUsed && canTrigger(action, context.dialect);
   const mayTakeName = resource.mode === "managed" && waiting.types.has(typeOf(change));
-  // With its real settings, the provider may find the object after all.
+  // The provider did not find the object, but its settings were unknown. With the real settings it may find the object
+  // after all.
   const isDoubted = action === "create" && isUnsure && results.previousRun.getObject(change.address) !== undefined;
   return (
     affectsUsers ||
@@ -82,7 +87,10 @@ function mustWait(change: ResourceInstanceChange, waiting: Waiting, round: Round
   );
 }
 
-/** The apply would otherwise open these before their dependencies exist. */
+/**
+ * Defer the ephemeral resources that depend on deferred changes. Otherwise the apply would open them before their
+ * dependencies exist.
+ */
 function deferEphemerals(round: Round, needed: ReadonlySet<string>): void {
   const { results, modules } = round.run;
   for (const [name, block] of round.blocks) {

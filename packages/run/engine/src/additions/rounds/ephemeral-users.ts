@@ -3,13 +3,19 @@ import type { ResourceVertex } from "../../graph/vertex.js";
 
 export interface EphemeralUse {
   readonly block: ResourceVertex;
-  /** The block's address, in the user's module instance if the user is inside the block's module. */
+  /**
+   * The address of the ephemeral resource. It includes the module's instance keys if the resource that reads the value
+   * is inside the same module.
+   */
   readonly name: string;
 }
 
-/** Who uses which ephemeral value. A user outside a repeated module may read the value of any of its instances. */
+/**
+ * Records which resources read which ephemeral values. A resource outside a module with `count` or `for_each` is
+ * assumed to read the ephemeral value of any instance of that module.
+ */
 export class EphemeralUsers {
-  /** Under the `name` of their use, and under its `block`. */
+  /** The addresses of the reading resources, indexed both by `EphemeralUse.name` and by `EphemeralUse.block`. */
   readonly #users = new Map<string | ResourceVertex, Set<string>>();
 
   add(uses: readonly EphemeralUse[], user: string): void {
@@ -17,7 +23,7 @@ export class EphemeralUsers {
       this.#users.set(key, (this.#users.get(key) ?? new Set<string>()).add(user));
   }
 
-  /** A user, other than `except`, who may get the same value as `use`. */
+  /** The address of a resource, other than `except`, that may read the same ephemeral value as `use`. */
   find({ block, name }: EphemeralUse, except?: string): string | undefined {
     const anyInstance = formatConfigResource(block.address);
     for (const key of name === anyInstance ? [block] : [name, anyInstance])

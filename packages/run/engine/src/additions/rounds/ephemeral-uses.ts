@@ -9,7 +9,7 @@ import { recordValue } from "../../walk/walk.js";
 import { type EphemeralUse, EphemeralUsers } from "./ephemeral-users.js";
 import { blockOf, type Round } from "./round.js";
 
-/** The ephemeral values that applying a change gives to its provider or its provisioners. */
+/** The ephemeral values that are passed to the provider or to provisioners when `change` is applied. */
 export function ephemeralsSentBy(change: ResourceInstanceChange, round: Round): readonly EphemeralUse[] {
   const user = round.blocks.get(blockOf(change));
   const { action } = change.change;
@@ -24,7 +24,10 @@ export function ephemeralsSentBy(change: ResourceInstanceChange, round: Round): 
   });
 }
 
-/** An error for each ephemeral block that would give one value to this round, and another to a later one. */
+/**
+ * An error for each ephemeral resource, such as a generated password, that is used both in this round and by a deferred
+ * change. It is opened again in each round, so the two would get different values.
+ */
 export async function splitEphemerals(round: Round): Promise<readonly Diagnostic[]> {
   const { changes, deferred } = round.run.results;
   const storedBy = (change: ResourceInstanceChange): readonly EphemeralUse[] =>
@@ -48,7 +51,10 @@ export async function splitEphemerals(round: Round): Promise<readonly Diagnostic
   return errors;
 }
 
-/** Whether a waiting object uses a generated value that a new object gets now. Only its provider can tell if it is replaced too. */
+/**
+ * Whether an object that is created in this round shares a generated ephemeral value with a deferred object. The
+ * deferred object might need that same value, but only its provider can tell whether it will be replaced.
+ */
 export async function maySplitEphemeral(round: Round): Promise<boolean> {
   const { changes, deferred } = round.run.results;
   const waiting = new EphemeralUsers();
@@ -59,7 +65,10 @@ export async function maySplitEphemeral(round: Round): Promise<boolean> {
   return false;
 }
 
-/** By convention, an update writes a write-only argument only if one such as `password_wo_version` changes. */
+/**
+ * Whether an update changes a version argument, such as `password_wo_version`. By convention, a provider sends a
+ * write-only argument in an update only if its version changes.
+ */
 function changesVersion({ change }: ResourceInstanceChange): boolean {
   return !rawEquals(versionsIn(change.before), versionsIn(change.after));
 }
@@ -78,7 +87,10 @@ function versionsIn(object: Value): Value {
 
 const generatorType = /random|private_key/;
 
-/** Open `block` again and compare, to tell a generator from a stored secret. If it cannot be opened yet, its type decides. */
+/**
+ * Whether an ephemeral resource generates a new value each time, rather than reading a stored secret. This opens it a
+ * second time and compares the results. If its value is still unknown, the name of its type decides.
+ */
 async function differsEachTime(block: ResourceVertex, { run }: Round): Promise<boolean> {
   const { effects } = await planResource(block, run);
   let differs = false;

@@ -6,8 +6,9 @@ import { errorAt } from "../../diagnostics.js";
 import { acts, blockOf, destructionOf, type Round } from "./round.js";
 
 /**
- * The error for a round that defers a deletion in a `needed` block while a data source waits for it. `-target` would make that
- * deletion at once. Left to the next round, it makes the data source unknown again, and that can replace the objects that use it.
+ * An error if this round defers a deletion in a `needed` block while a data source waits for that block. The next round
+ * would make the deletion, so the data source would be unknown again, which can replace the objects that use it. The
+ * error suggests making the deletion first with `-target`.
  */
 export function heldDeletionErrors(round: Round, needed: ReadonlySet<string>): readonly Diagnostic[] {
   const { results, context } = round.run;
@@ -22,7 +23,7 @@ export function heldDeletionErrors(round: Round, needed: ReadonlySet<string>): r
   const apply = `${commandFor(context.dialect.target)} apply`;
   const resources = new Set(held.map(({ address }) => formatAbsResource(absResourceOf(address))));
   const commands = [
-    // A plan with -target fails if it leaves out an object that moves.
+    // A plan with `-target` fails if it leaves out a moved object, so suggest recording the moves with a refresh first.
     ...(all.some(isMove) ? [`${apply} -refresh-only`] : []),
     `${apply} ${[...resources].map((address) => `-target=${shellWord(address)}`).join(" ")}`,
   ];
@@ -34,7 +35,10 @@ export function heldDeletionErrors(round: Round, needed: ReadonlySet<string>): r
   return [errorAt(undefined, "Deletion cannot wait for the next round", detail)];
 }
 
-/** For each block whose changes put off a read, one such data source. Nothing can use a data source of a `check` block. */
+/**
+ * Map each block whose changes delay a data source until the apply to one such data source. Data sources in `check`
+ * blocks are ignored, because no resource can use their results.
+ */
 function readersByAwaitedBlock(
   changes: readonly ResourceInstanceChange[],
   { blocks, run }: Round,

@@ -11,8 +11,9 @@ import { unknownArguments } from "./unknown-arguments.js";
 import { urgentReplacements } from "./urgent-replacements.js";
 
 /**
- * The blocks that this round has to apply so that the next one knows more: the sources of the unknown values, what
- * those depend on, and what has to be destroyed before them. Urgent replacements count as sources.
+ * The blocks that this round has to apply so that the next plan has fewer unknown values. These are the blocks that
+ * produce the unknown values, their dependencies, and the objects that must be destroyed before any of them. The blocks
+ * of `urgentReplacements` are included in the same way.
  */
 export function neededBlocks(round: Round): ReadonlySet<string> {
   const graph = withChecksNeeded(round.graph);
@@ -36,7 +37,10 @@ export function neededBlocks(round: Round): ReadonlySet<string> {
   return needed;
 }
 
-/** Leaves out the sources behind a replacement that may prove needless once another source has been applied. */
+/**
+ * Of the blocks that produce unknown values (`sources`), keep those to apply first. One is left for later if it has, or
+ * depends on, a replacement that may prove unnecessary once another of the `sources` has been applied.
+ */
 function firstSources(sources: readonly string[], round: Round): readonly string[] {
   const { changes } = round.run.results;
   const managed = new Set(sources.filter((name) => round.blocks.get(name)?.config.mode === "managed"));
@@ -57,7 +61,8 @@ function unknownSources(round: Round): readonly string[] {
     );
   return distinctCauses(results.deferred).flatMap((deferred) => {
     const unknown = unknownArguments(context.config, deferred);
-    // A provider that defers a change does not say what it is missing.
+    // If the provider itself deferred the change, it has not said which value it lacks, so apply all dependencies of
+    // the block.
     if (unknown === undefined) return [blockOf(deferred.change)];
     const { attributes } = round.sources.ofExpressions(unknown.node, unknown.expressions);
     return [...attributes].flatMap(([block, names]) => {
@@ -67,7 +72,10 @@ function unknownSources(round: Round): readonly string[] {
   });
 }
 
-/** One deferred change for each provider with unknown settings, and for each other block that cannot be planned. */
+/**
+ * Reduce `deferred` to one change for each cause: one for each provider with unknown settings, and one for each other
+ * block that cannot be planned.
+ */
 function distinctCauses(deferred: readonly DeferredChange[]): readonly DeferredChange[] {
   const keyOf = ({ reason, change }: DeferredChange): string =>
     reason === "provider_config_unknown" ? formatAbsProviderConfig(change.provider) : `${reason} ${blockOf(change)}`;

@@ -9,8 +9,9 @@ import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject } from "./round.js";
 
 /**
- * The `candidates` whose objects depend on those of `parents`, and that this round destroys first. One waits if taking it now,
- * with its dependencies, could do harm: a needless replacement, or a split ephemeral value.
+ * The `candidates` that depend on `parents`, and so must be destroyed before them in this round. A candidate is left
+ * for a later round if applying it and its dependencies now could do harm: by making a replacement that may prove
+ * unnecessary, or by giving two objects different values of one ephemeral resource.
  */
 export function childrenOf(
   parents: readonly ResourceInstanceChange[],
@@ -40,7 +41,10 @@ export function childrenOf(
   );
 }
 
-/** The `candidates` that hold a name which one of `changes` gives up. The next round would not find them any more. */
+/**
+ * The `candidates` that refer to a name which one of `changes` alters in an update. They must be destroyed in this
+ * round, because after the rename the next round could not find them.
+ */
 export function childrenOfRenamed(
   changes: readonly ResourceInstanceChange[],
   candidates: readonly ResourceInstanceChange[],
@@ -66,7 +70,8 @@ function dependentsOf(
   round: Round,
 ): readonly ResourceInstanceChange[] {
   const blocks = new Set(parents.map(blockOf));
-  // A provider that waits for this round's changes cannot destroy anything ahead of another provider's objects.
+  // Leave out the objects of another provider whose settings are unknown. That provider is configured only after this
+  // round's changes, so it cannot destroy anything before them.
   const providerOf = ({ provider }: ResourceInstanceChange): string => formatAbsProviderConfig(provider);
   const ownProviders = new Set(parents.map(providerOf));
   return candidates
@@ -74,7 +79,7 @@ function dependentsOf(
     .filter((change) => storedObject(change, round)?.dependencies.some((name) => blocks.has(name)));
 }
 
-/** The present values of the arguments that force a replacement. */
+/** The current string values of the arguments that force the object's replacement. */
 export function forcingTexts({ requiredReplace, change }: ResourceInstanceChange): readonly string[] {
   return requiredReplace.flatMap((path) => stringsIn(valueAt(change.before, path)));
 }

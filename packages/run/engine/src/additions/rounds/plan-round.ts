@@ -6,11 +6,14 @@ import type { AddedNotes } from "../common/added-notes.js";
 import { findDoubtedObjects } from "../doubted-objects/find-doubted-objects.js";
 
 export interface PlanAttempt extends WithDiagnostics<Plan | undefined> {
-  /** Missing if the attempt has stopped early. */
+  /** What the plan's graph walk has found. Missing if the attempt stopped early. */
   readonly walked?: { readonly results: PlanResults; readonly notes: AddedNotes };
 }
 
-/** Plan once, and a second time only if providers wait for their settings in a round that cannot be cut there. */
+/**
+ * Plan one round. The first attempt defers the objects of providers whose settings are unknown. If the plan cannot be
+ * split into rounds that way, a second attempt lets those providers plan with unknown settings, as Terraform does.
+ */
 export async function planRound(
   attempt: (providersWait: boolean) => Promise<PlanAttempt>,
 ): Promise<WithDiagnostics<Plan | undefined>> {
@@ -18,7 +21,8 @@ export async function planRound(
   const reason = waiting?.notes.reasonNotToWait;
   if (reason === undefined) return round;
   const { value, diagnostics, walked } = await attempt(false);
-  // A provider that misses its objects has probably looked in the wrong place. The round's refusal is then the safer result.
+  // If a provider with unknown settings did not find its objects, it has probably looked in the wrong place. The first
+  // attempt's error is then safer than the second attempt's plan.
   const isMisled =
     hasErrors(round.diagnostics) && walked !== undefined && findDoubtedObjects(walked.results, walked.notes).length > 0;
   if (hasErrors(diagnostics) || isMisled) return round;

@@ -14,7 +14,10 @@ import type { AddedNotes } from "../common/added-notes.js";
 import { type BlockInputs, blockInputs } from "../common/block-inputs.js";
 import { ValueSources } from "../common/value-sources.js";
 
-/** A finished plan walk that has deferred something. Blocks are named by `formatConfigResource`. */
+/**
+ * A finished plan walk in which some changes were deferred to a later round of planning and applying. `blocks` is keyed
+ * by addresses without instance keys, as `formatConfigResource` gives them.
+ */
 export interface Round {
   readonly graph: Graph<ConfigVertex>;
   readonly run: PlanRun;
@@ -58,7 +61,10 @@ export function storedObject(
   return address.resource.mode === "managed" ? run.results.refreshed.getObject(address, deposedKey) : undefined;
 }
 
-/** Whether `change` destroys its object before or after the object's users are updated. Undefined if it destroys none. */
+/**
+ * When `change` destroys its object: `early` is before the object's dependents are updated, and `late` is afterwards,
+ * as with `create_before_destroy`. Undefined if the change destroys nothing.
+ */
 export function destructionOf(change: ResourceInstanceChange, round: Round): "early" | "late" | undefined {
   const { action } = change.change;
   if (action === "create-then-delete") return "late";
@@ -67,7 +73,9 @@ export function destructionOf(change: ResourceInstanceChange, round: Round): "ea
   return change.deposedKey !== undefined || storedObject(change, round)?.createBeforeDestroy ? "late" : "early";
 }
 
-/** Whether only unknown values force a replacement, so that a later plan may not need it. */
+/**
+ * Whether only unknown values force this replacement, so that a later plan, which knows those values, may not need it.
+ */
 export function mayProveNeedless({ reason, requiredReplace, change }: ResourceInstanceChange): boolean {
   const isUnknown = (path: Path): boolean => !isWhollyKnown(valueAt(change.after, path) ?? dynamicNull);
   return reason === "replace_because_cannot_update" && requiredReplace.every(isUnknown);
@@ -79,7 +87,10 @@ export interface WaitingObject {
   readonly stored: StoredObject;
 }
 
-/** The existing objects that `deferred` stands for. With unknown keys, those are all the objects of a resource. */
+/**
+ * The existing objects whose changes are `deferred`. If a block's `count` or `for_each` is unknown, all of its objects
+ * in the state count.
+ */
 export function waitingObjects(deferred: readonly DeferredChange[], round: Round): readonly WaitingObject[] {
   const objects: WaitingObject[] = [];
   const unexpanded = new Set<string>();

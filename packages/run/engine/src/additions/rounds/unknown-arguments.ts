@@ -8,16 +8,22 @@ import type { DeferredChange } from "@landform/plan";
 import { inModule, nearestModule } from "../../config-tree.js";
 import { resourceConfig } from "../../evaluate/resource-config.js";
 
-/** The arguments whose unknown value has deferred a change. */
+/**
+ * The arguments whose unknown values have caused a change to be deferred, such as a `for_each` or the settings of a
+ * provider.
+ */
 export interface UnknownArguments {
-  /** As the subject of a sentence. */
+  /** A phrase that starts a sentence in a message, such as "The for_each of aws_subnet.private". */
   readonly name: string;
   readonly node: ModuleNode;
   readonly expressions: readonly Expression[];
   readonly range: SourceRange;
 }
 
-/** Undefined unless keys or the settings of a provider have deferred the change. */
+/**
+ * Find the arguments whose unknown values have deferred a change. Returns undefined unless the cause is an unknown
+ * `count`, `for_each` or `enabled`, or unknown provider settings.
+ */
 export function unknownArguments(root: ModuleNode, deferred: DeferredChange): UnknownArguments | undefined {
   if (deferred.reason === "instance_count_unknown") return unknownRepetition(root, deferred);
   if (deferred.reason !== "provider_config_unknown") return undefined;
@@ -35,7 +41,9 @@ export function unknownArguments(root: ModuleNode, deferred: DeferredChange): Un
 
 const knownKeys = /\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g;
 
-/** The `count`, `for_each` or `enabled` of the outermost call or block whose keys are unknown. */
+/**
+ * The `count`, `for_each` or `enabled` argument of the outermost module call or resource whose instances are unknown.
+ */
 function unknownRepetition(root: ModuleNode, { address, change }: DeferredChange): UnknownArguments | undefined {
   const [block] = address.replace(knownKeys, "").split("[*]");
   const { module: path, resource } = configResourceOf(change.address);

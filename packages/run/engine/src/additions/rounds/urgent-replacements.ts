@@ -10,13 +10,16 @@ import { blockOf, dependenciesOf, mayProveNeedless, type Round } from "./round.j
 type Change = ResourceInstanceChange;
 
 /**
- * The blocks whose replacements may prove needless, and still cannot wait. A later round would plan an update or nothing,
- * and then fail where the replacement succeeds:
+ * The blocks that must be replaced in this round, even though only unknown values force the replacement. A later round
+ * would plan an update or no change instead, and then fail. There are two cases:
  *
- * - An object passes its name to a new one on which it depends. It must go first, or its suffix must change.
- * - One of the `sources` needs an object that is renamed, while a waiting object holds the old name.
+ * - A new object takes the name of an object that depends on it. The old object must be destroyed first, or get a new
+ *   random suffix.
+ * - One of `sources`, the blocks that produce the unknown values, depends on an object that gets a new name, while a
+ *   deferred object still refers to the old name.
  *
- * Either counts only if staging the `sources` with `-target` would replace the object or its parents too, so no more data is lost.
+ * Both count only if applying `sources` with `-target` would also replace the object or its parents, so that no
+ * additional data is lost.
  */
 export function urgentReplacements(sources: readonly string[], round: Round): readonly string[] {
   const { results, state } = round.run;
@@ -39,7 +42,10 @@ export function urgentReplacements(sources: readonly string[], round: Round): re
   return replacements.filter(isUrgent).map(blockOf);
 }
 
-/** The replacements, also deferred ones, that may get another name while they depend on a new object of their type. */
+/**
+ * The replacements whose old names may be taken by a new object: they may be renamed, and they depend on a new object
+ * of the same type. Deferred replacements are included.
+ */
 export function passingNames(round: Round): readonly Change[] {
   const { changes, deferred, previousRun } = round.run.results;
   const planned = deferred.filter(({ reason }) => reason === "deferred_prereq");
@@ -58,7 +64,10 @@ export function passingNames(round: Round): readonly Change[] {
   });
 }
 
-/** Whether an argument that forces the replacement names `parent`. With any other value, the object could outlive it. */
+/**
+ * Whether an argument that forces the replacement contains the ID or name of `parent`. Otherwise the object might
+ * survive the replacement of `parent`.
+ */
 function isBoundTo(change: Change, parent: Change): boolean {
   const handles = handlesOf(parent.change.before).map(delimited);
   return forcingTexts(change).some((text) => handles.some((handle) => delimited(text).includes(handle)));

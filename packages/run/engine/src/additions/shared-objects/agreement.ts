@@ -2,10 +2,13 @@ import { memoize } from "@landform/diagnostics";
 import { isEmpty, parseObject } from "../common/fields.js";
 import type { Evidence } from "./proof.js";
 
-/** Whether it is a difference that only one of two objects has a value. */
+/** How to compare a value that is empty in only one of two objects: as a difference, or not at all. */
 type Gaps = "differ" | "ignored";
 
-/** Whether two objects have equal values for `names`. Unknown values and the layout of JSON documents do not count. */
+/**
+ * Whether two objects have equal values for the attributes `names`. An unknown value equals anything, and JSON
+ * documents are compared by content, ignoring whitespace and key order.
+ */
 export function agreeOn(names: Iterable<string>, a: Evidence, b: Evidence, gaps: Gaps): boolean {
   const [first, second] = [dataOf(a), dataOf(b)];
   for (const name of names) if (!agree(first[name], second[name], gaps)) return false;
@@ -18,7 +21,8 @@ function agree(a: unknown, b: unknown, gaps: Gaps): boolean {
   if (a === b || a === undefined || b === undefined) return true;
   if (isEmpty(a) || isEmpty(b)) return gaps === "ignored" || (isEmpty(a) && isEmpty(b));
   if (typeof a === "string" && typeof b === "string") return areEqualDocuments(a, b);
-  // A policy can write a list of one element as that element, and each address keeps its own spelling.
+  // In a policy document, `["s3:Get"]` and `"s3:Get"` mean the same, and each resource keeps the spelling of its own
+  // configuration.
   if (Array.isArray(a) !== Array.isArray(b)) return agree([a].flat(), [b].flat(), gaps);
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   const names = Object.keys(a);

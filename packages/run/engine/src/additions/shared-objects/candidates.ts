@@ -6,8 +6,8 @@ import { changesOf, isPartial, isUntouched, type PlannedRoot } from "./holders.j
 import { providerParts } from "./proof.js";
 
 /**
- * The changes that may collide, because they share their ID or the texts of their identity with another. A proof costs
- * far more than this test, and most plans have no candidate.
+ * The changes that may refer to the same remote object as another change, because they have the same ID or resource
+ * identity. This is a cheap filter before `compareObjects`, and in most plans it finds nothing.
  */
 export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<ResourceInstanceChange> {
   const candidates = new Set<ResourceInstanceChange>();
@@ -23,7 +23,8 @@ export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<Resou
   for (const root of roots) {
     const schemaOf = identitySchemas(root);
     for (const planned of changesOf(root.plan)) {
-      // An object that a plan leaves out has no change to compare with.
+      // A targeted or partly deferred plan has no changes for some objects, so any real change may share its object
+      // with one of those.
       if (leavesObjectsOut && !isUntouched(planned)) candidates.add(planned);
       const { action, before, beforeIdentity, after } = planned.change;
       const schema = schemaOf(planned);
@@ -37,7 +38,10 @@ export function findCandidates(roots: readonly PlannedRoot[]): ReadonlySet<Resou
   return candidates;
 }
 
-/** Changes are sorted by address, so that most have the schema of the one before. */
+/**
+ * Returns a function that looks up the identity schema for a change. It caches the last result, because changes are
+ * sorted by address, so that most have the same type as the one before.
+ */
 function identitySchemas({ schemas }: PlannedRoot): (planned: ResourceInstanceChange) => IdentitySchema | undefined {
   let last: ResourceInstanceChange | undefined;
   let schema: IdentitySchema | undefined;
@@ -50,7 +54,10 @@ function identitySchemas({ schemas }: PlannedRoot): (planned: ResourceInstanceCh
   };
 }
 
-/** The global ID comes first, because one object can have another `id` under another type. */
+/**
+ * The object's ARN or self link, or else its `id`. The first two are preferred, because two resource types can give the
+ * same remote object different `id` values.
+ */
 function idOf(object: Value): string | undefined {
   return textAt(object, "arn") || textAt(object, "self_link") || textAt(object, "id");
 }

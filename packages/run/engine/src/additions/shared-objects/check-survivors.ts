@@ -1,4 +1,5 @@
-// An object that shares an ID, its identity or its arguments with a destroyed one is read before and after the deletion.
+// Detects that a deletion has removed a remote object which another address still manages. Each object that shares an
+// ID, its identity or its arguments with a destroyed one is a "suspect", and is read before and after the deletion.
 
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, memoize } from "@landform/diagnostics";
@@ -14,7 +15,10 @@ import { readRemote } from "../common/read-remote.js";
 import { currentTraits, type Suspect, suspectsOf } from "./find-suspects.js";
 import { requiredArgumentsOf } from "./provider-facts.js";
 
-/** Read the suspects of each deletion before it, and keep their providers running for `checkSurvivors`. */
+/**
+ * Wrap `execute` so that before each deletion, it reads the other objects that may be the same remote object. Their
+ * providers keep running, so that `checkSurvivors` can read them again.
+ */
 export function withSuspectsRead(execute: Executor, run: ApplyRun): Executor {
   for (const { provider } of allSuspects(run)) run.providers.retain(provider);
   if (suspectsOf(run).unchanged.size === 0) return execute;
@@ -24,7 +28,10 @@ export function withSuspectsRead(execute: Executor, run: ApplyRun): Executor {
   };
 }
 
-/** Read the unchanged objects that destroying the object of `change` may hit, each once. Undefined if there are none. */
+/**
+ * Read the unchanged objects that may be the same remote object as the one that `change` destroys. Each is read at most
+ * once in an apply. Returns undefined if there are none.
+ */
 function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Promise<unknown> | undefined {
   const { doomed, unchanged } = suspectsOf(run);
   const groups = (doomed.get(formatObject(change)) ?? [])
@@ -34,8 +41,9 @@ function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Prom
 }
 
 /**
- * Fail the apply for each remaining object that a deletion has hit, or warn if the plan is exact. This runs after the walk,
- * because a deletion and a creation without a dependency between them can finish in either order.
+ * Report each object that is still declared but was removed by the deletion of another address. This is an error, or a
+ * warning with `exact = true`. It runs after all changes, because a deletion and a creation without a dependency
+ * between them can finish in either order.
  */
 export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
   if (run.destroyed.length === 0) return;
@@ -46,7 +54,8 @@ export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Prom
   const byTrait = Map.groupBy(traits, ({ trait }) => trait);
   const checks = allSuspects(run).flatMap((suspect) => {
     const name = formatAbsResourceInstance(suspect.address);
-    // A successor that was created after the deletion cannot have been hit by it.
+    // In a delete-then-create replacement, the new object did not exist yet when the old one was deleted, so that
+    // deletion cannot have removed it.
     const canHaveHit = ({ change, wasDeposed }: DestroyedObject): boolean =>
       wasDeposed || formatAbsResourceInstance(change.address) !== name;
     const [match] = currentTraits(suspect, run).texts.flatMap(
@@ -62,11 +71,17 @@ function allSuspects(run: ApplyRun): readonly Suspect[] {
   return [...new Set([...unchanged.values()].flat()), ...written];
 }
 
-/** Some providers do not report that an object is gone, and return it with an empty required argument instead. */
+/**
+ * How a read shows that an object was deleted. Some providers do not report it as gone, but return it with an empty
+ * required argument.
+ */
 type Loss =
   { readonly kind: "gone"; readonly removal: Effect } | { readonly kind: "emptied"; readonly argument: string };
 
-/** The reads before the deletions of one run. Many deletions can wait for one group of suspects. */
+/**
+ * Caches the reads that are made before the deletions of one apply. Many deletions can affect the same group of
+ * objects, which is then read only once.
+ */
 const earlierReads = memoize((run: ApplyRun) => {
   const losses = new Map<Suspect, Loss | undefined>();
   const read = memoize(async (suspect: Suspect): Promise<void> => {
@@ -75,7 +90,7 @@ const earlierReads = memoize((run: ApplyRun) => {
   return { losses, readGroup: memoize((group: readonly Suspect[]) => Promise.all(group.map(read))) };
 });
 
-/** Undefined if the object is intact, or cannot be read. */
+/** Read an object to see whether it was deleted. Returns undefined if the object is intact or cannot be read. */
 async function findLoss(
   { address, provider }: Suspect,
   run: ApplyRun,

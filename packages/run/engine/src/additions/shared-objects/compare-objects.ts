@@ -1,4 +1,5 @@
-// The one definition of "the same object", for plans and for `adopt`.
+// Decides whether two resource instances are the same remote object. Both plans and the `adopt` command use this
+// definition.
 
 import { type Fields, uidField } from "../common/fields.js";
 import { agreeOn } from "./agreement.js";
@@ -6,12 +7,15 @@ import { type Evidence, globalIdNames, type Proof } from "./proof.js";
 import { mayHaveIncompleteIdentity } from "./type-facts.js";
 
 /**
- * Only `same` is proof, on which a plan may fail. `likely` deserves a warning. `possible` is enough for `adopt` not to
- * import an object again.
+ * How sure it is that two resource instances are one remote object. `same` is proven, and may fail a plan. `likely`
+ * gives a warning. `possible` only keeps the `adopt` command from importing the object again.
  */
 export type Likeness = "same" | "likely" | "possible" | "different";
 
-/** Two objects are one if they have one global ID, or one type and identity in one account, and their reads agree. */
+/**
+ * Compare two resource instances. They are the same remote object if their attributes agree and they have either the
+ * same globally unique ID, such as an ARN, or the same type and identity within one account.
+ */
 export function compareObjects(a: Proof, b: Proof): Likeness {
   const [first, second] = [a.evidence, b.evidence];
   const sharesGlobalId = a.globalId !== undefined && a.globalId === b.globalId;
@@ -19,9 +23,10 @@ export function compareObjects(a: Proof, b: Proof): Likeness {
   if (differ(first.endpoints, second.endpoints)) return "different";
   if (differ(withoutApiVersion(a.globalId), withoutApiVersion(b.globalId))) return "different";
   if (first.type !== second.type) return sharesGlobalId ? compareAcrossTypes(a, b) : "different";
-  // The parts of one parent can all repeat its global ID, but each has its own `id`.
+  // The `id` must match too: the children of one parent can all carry the parent's ARN, but each has its own `id`.
   if (sharesGlobalId && first.attributes.get("id") === second.attributes.get("id")) {
-    // An import leaves an argument empty if the service does not return it.
+    // Ignore values that only one side has, because an import leaves an argument empty if the service does not return
+    // it.
     return agreeOn(["name", ...(first.required ?? [])], first, second, "ignored") ? "same" : "likely";
   }
   if (a.keys.some((key) => key !== a.globalId && b.keys.includes(key))) {
@@ -44,8 +49,9 @@ function withoutApiVersion(globalId: string | undefined): string | undefined {
 const overlapOfSimilarTypes = 0.75;
 
 /**
- * Compare two objects with one global ID. An alias, such as `aws_alb_listener`, has all attributes of the other type.
- * A variant, such as `aws_default_route_table`, has most of them, but so may a setting of a small object.
+ * Compare two objects of different types that have the same globally unique ID. If one type is an alias of the other,
+ * like `aws_alb_listener`, they have the same attributes and are the same object. If they only share most attributes,
+ * the result is `possible`: one may be a variant, like `aws_default_route_table`, or merely a setting of the other.
  */
 function compareAcrossTypes(a: Proof, b: Proof): Likeness {
   if (describeOneObject(a, b)) return "same";
@@ -60,8 +66,9 @@ function compareAcrossTypes(a: Proof, b: Proof): Likeness {
 const fewestCommonValues = 3;
 
 /**
- * A setting of an object can repeat that object's global ID, but says little else about it. A second type for the object
- * itself also has its name, or several of its other values.
+ * Whether two resources with the same globally unique ID both describe the object itself. A resource for just one
+ * setting, such as a bucket's policy, may repeat the ID but little else. So they must also share the name, or several
+ * other values.
  */
 function describeOneObject({ evidence, globalId }: Proof, other: Proof): boolean {
   const common = [...evidence.attributes].flatMap(([name, text]) =>
@@ -71,7 +78,10 @@ function describeOneObject({ evidence, globalId }: Proof, other: Proof): boolean
   return common.some(({ name }) => name === "name") || beyondId.length >= fewestCommonValues;
 }
 
-/** No schema says what a service returns. Providers often make up the `id`, and keep timeouts and switches to themselves. */
+/**
+ * The attributes that probably come from the remote service, which no schema says. Unless they are required, this
+ * leaves out `id`, which providers often make up, and `timeouts` and booleans, which often exist only in the state.
+ */
 function* returnedAttributes({ attributes, required }: Evidence, other: Evidence): Iterable<string> {
   for (const [name, text] of attributes) {
     const isLocal = name === "id" || name === "timeouts" || isSwitch(text ?? other.attributes.get(name));
@@ -83,24 +93,30 @@ function isSwitch(text: string | null | undefined): boolean {
   return text === "true" || text === "false";
 }
 
-/** Whether the identities or IDs match as far as they are recorded. The accounts may still differ. */
+/**
+ * Whether two objects have matching identities or IDs, as far as those are recorded. This is no proof that they are one
+ * object, because they may be in different accounts.
+ */
 function haveMatchingNames(sought: Evidence, stored: Evidence): boolean {
   const names = [...sought.identity.keys()];
   const matchesIn = (fields: Fields, name: string): boolean => partOf(fields, name) === partOf(sought.identity, name);
   const hasSameParts = names.length === stored.identity.size && names.every((name) => stored.identity.has(name));
   if (hasSameParts && names.some((name) => stored.identity.get(name)))
     return names.every((name) => matchesIn(stored.identity, name));
-  // States from older releases have no identity, so their attributes stand in for it.
+  // An older state has no resource identity, so compare the identity's parts with the attributes of the same names.
   const parts = names.filter((name) => stored.attributes.has(name));
   if (!parts.every((name) => matchesIn(stored.attributes, name))) return false;
   const ids = globalIdNames.filter((name) => stored.attributes.get(name) && sought.attributes.get(name));
   const differing = ids.filter((name) => stored.attributes.get(name) !== sought.attributes.get(name));
-  // One part may be missing, because attributes seldom include the account.
+  // One part of the identity may be missing from the attributes, because they seldom include the account.
   const hasIdentity = parts.length > 0 && parts.length >= names.length - 1;
   return hasIdentity ? differing.every((name) => name === "id") : ids.length > 0 && differing.length === 0;
 }
 
-/** A DNS name is the same with and without its final dot. */
+/**
+ * The value of one part of an identity, without a trailing dot, because `example.com.` and `example.com` are the same
+ * DNS name.
+ */
 function partOf(fields: Fields, name: string): string {
   return fields.get(name)?.replace(/\.$/, "") ?? "";
 }

@@ -5,8 +5,8 @@ import type { Holder } from "./holders.js";
 import { providerParts } from "./proof.js";
 
 /**
- * Whether a replacement may create the object that it has just destroyed. That is so if the block's arguments name the
- * object, rather than an ID that the service generates, and none of them is known to change.
+ * Whether a delete-then-create replacement may create the same remote object again, under the same ID. That is so if
+ * the ID comes from the block's arguments rather than from the service, and none of those arguments is known to change.
  */
 export function mayCreateAgain(holder: Holder): boolean {
   const { planned, evidence, globalId, identity } = holder;

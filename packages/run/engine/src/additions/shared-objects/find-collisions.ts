@@ -6,23 +6,29 @@ import { mayCreateAgain } from "./creates-again.js";
 import { type Holder, keptHolders, type PlannedRoot, touchedHolders } from "./holders.js";
 import { storedCandidateTest } from "./stored-candidates.js";
 
-/** The plan destroys, creates or changes the object of `touched`, which `other` holds too. */
+/**
+ * Two addresses that manage the same remote object. The plan destroys, creates or changes the object at `touched`,
+ * which also affects `other`.
+ */
 export interface Collision {
   readonly touched: Holder;
   readonly other: Holder;
   /**
-   * - `loss`: it is proved that `other` loses its object.
-   * - `allowed`: the same, but a rule allows it.
+   * What the plan means for `other`:
+   *
+   * - `loss`: the plan is proven to destroy the object of `other`.
+   * - `allowed`: like `loss`, but a rule with `allow_shared_destroy` permits it.
    * - `replaced`: the plan may create the object again, or skip the replacement.
-   * - `shared`: nothing is destroyed.
-   * - `unproved`: the two may be different objects.
+   * - `shared`: the plan does not destroy the object.
+   * - `unproved`: the two addresses may have different objects after all.
    */
   readonly kind: "loss" | "allowed" | "replaced" | "shared" | "unproved";
 }
 
 /**
- * Find the collisions within one root, or between several. Each touched holder has at most one. The objects that stay
- * as they are are read only if a touched one can be recognized.
+ * Find the pairs of addresses that manage one remote object: within a root module, or between several if more than one
+ * is given. Each object that the plan destroys, creates or changes is reported at most once. Unchanged objects are
+ * examined only if a changed one has an ID or identity to compare.
  */
 export function findCollisions(roots: readonly PlannedRoot[]): readonly Collision[] {
   const candidates = findCandidates(roots);
@@ -43,7 +49,10 @@ export function findCollisions(roots: readonly PlannedRoot[]): readonly Collisio
   });
 }
 
-/** `groups` has the holders that share each key with `touched`. A proved collision is preferred to a likely one. */
+/**
+ * Find an address that manages the same remote object as `touched`. `groups` has the candidates that share an ID or
+ * identity with it. A proven match is preferred to a likely one.
+ */
 function findCollision(
   touched: Holder,
   groups: readonly (readonly Holder[])[],
@@ -51,7 +60,8 @@ function findCollision(
 ): Collision | undefined {
   let likely: Holder | undefined;
   for (const other of membersOf(groups)) {
-    // To destroy an object and create it at another address is an ordinary rename without a `moved` block.
+    // Destroying an object and creating it at another address is not a conflict, but an ordinary rename without a
+    // `moved` block.
     if (touched.fate === "destroyed" && other.fate === "created") continue;
     if (isBetweenRoots ? other.root === touched.root : other.planned === touched.planned) continue;
     const likeness = compareObjects(touched, other);
@@ -69,7 +79,7 @@ function kindOf(touched: Holder, other: Holder, groups: readonly (readonly Holde
   const { fate, planned } = touched;
   if (fate !== "destroyed") return "shared";
   if (planned?.condition !== undefined || mayCreateAgain(touched)) return "replaced";
-  // When the elements of a list shift, a neighbour creates the object again.
+  // When the items of a `count` list shift, the replacement of a neighbouring instance creates the same object again.
   const createsIt = (each: Holder): boolean => each.fate === "created" && compareObjects(touched, each) === "same";
   if (planned?.change.action === "delete-then-create" && groups.some((group) => group.some(createsIt)))
     return "replaced";

@@ -9,17 +9,32 @@ import { type Traits, traitsOf } from "./traits.js";
 
 export type Suspect = Pick<ResourceInstanceChange, "address" | "provider">;
 
-/** The objects that the plan's deletions may hit. */
+/**
+ * The objects that may be the same remote object as one that the plan destroys. They are matched by "traits": strings
+ * made from an object's IDs, identity or arguments.
+ */
 export interface Suspects {
-  /** The traits of each object that the plan destroys, by `formatObject`. */
+  /**
+   * For each object that the plan destroys, by address: its IDs, identity and arguments as strings to compare (see
+   * `traitsOf`).
+   */
   readonly doomed: ReadonlyMap<string, readonly string[]>;
-  /** The objects that stay as they are, by each trait that they share with a doomed one. */
+  /**
+   * The objects that the plan does not change, indexed by each ID, identity or set of arguments that they share with a
+   * destroyed object.
+   */
   readonly unchanged: ReadonlyMap<string, readonly Suspect[]>;
-  /** The objects that the apply creates or updates. Their traits are known only afterwards. */
+  /**
+   * The objects that the apply creates or updates. Their IDs are known only after the apply, so they cannot be matched
+   * in advance.
+   */
   readonly written: readonly Suspect[];
 }
 
-/** The first call for a run must come before the walk. */
+/**
+ * Find the objects that the plan's deletions may affect. The result is cached for each run. The first call must come
+ * before any change is applied, while the state still has the objects to be destroyed.
+ */
 export const suspectsOf = memoize((run: ApplyRun): Suspects => {
   const changes = run.plan.changes.filter(
     ({ address, change }) => change.action !== "no-op" && address.resource.mode === "managed",

@@ -21,26 +21,32 @@ import { isMeantToBeShared, survivesDestruction } from "./type-facts.js";
 export interface PlannedRoot {
   readonly config: ModuleNode;
   readonly plan: Plan;
-  /** The root's name, if it is one of many. */
+  /** The name of the root module, if several are planned together. */
   readonly name?: string;
-  /** With the schemas, identities are also compared within each provider configuration. */
+  /**
+   * If the provider schemas are given, resource identities that name no account can be compared too, among objects of
+   * the same provider configuration.
+   */
   readonly schemas?: SchemaSource;
 }
 
-/** An address with the object that it holds, or is going to hold. */
+/** A resource instance address, together with the remote object that it manages or will create. */
 export interface Holder extends Proof {
   readonly root: PlannedRoot;
   readonly address: AbsResourceInstance;
-  /** The address in the stored state. */
+  /** The address that the object has in the state, before any `moved` block takes effect. */
   readonly previousAddress: AbsResourceInstance;
   readonly block: ResourceConfig | undefined;
-  /** Absent for an object that the plan leaves out. */
+  /** The object's planned change. Absent if the plan leaves the object out, as with `-target`. */
   readonly planned?: ResourceInstanceChange;
-  /** What the plan does with the object. An import counts as a change. */
+  /** What the plan does with the object. An import counts as `changed`. */
   readonly fate: "destroyed" | "created" | "changed" | "kept";
 }
 
-/** The objects that the plan destroys, creates or changes, and that can be recognized. */
+/**
+ * The objects among `candidates` that the plan destroys, creates or changes, and that have an ID or identity to
+ * compare. A replacement yields both its old and its new object.
+ */
 export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<ResourceInstanceChange>): Iterable<Holder> {
   for (const planned of changesOf(root.plan)) {
     if (!candidates.has(planned) || isUntouched(planned)) continue;
@@ -54,7 +60,10 @@ export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<Resou
 
 export type StoredObjectTest = (type: string, object: StoredObject) => boolean;
 
-/** The declared objects that stay as they are. Those that the plan leaves out count if they are wanted. */
+/**
+ * The declared objects that the plan does not change. These are the no-ops among `candidates`, and the objects that a
+ * partial plan leaves out, if they pass the cheap test `isWanted`.
+ */
 export function* keptHolders(
   root: PlannedRoot,
   candidates: ReadonlySet<ResourceInstanceChange>,
@@ -95,12 +104,15 @@ export function isUntouched({ change }: ResourceInstanceChange): boolean {
   return change.action === "no-op" && change.importing === undefined;
 }
 
-/** Whether the state can have objects for which the plan has no change. */
+/** Whether the plan may leave out objects of the state, because of `-target`, `-exclude` or deferred changes. */
 export function isPartial({ targets, excludes, deferred }: Plan): boolean {
   return targets.length + excludes.length + deferred.length > 0;
 }
 
-/** The changes of current managed objects. A deferred deletion is certain, so it counts already. */
+/**
+ * The plan's changes of managed objects that are not deposed. Deferred deletions are included, because a later round is
+ * certain to make them.
+ */
 export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanceChange[] {
   const deletions = deferred.map(({ change }) => change).filter(({ change }) => change.action === "delete");
   return [...changes, ...deletions].filter(
@@ -111,7 +123,8 @@ export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanc
 function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate: Holder["fate"]): readonly Holder[] {
   const { before, beforeIdentity, after } = planned.change;
   const value = fate === "created" ? after : before;
-  // The planned identity of a new object has null for what is unknown, so only its arguments count.
+  // For a new object, use only its attributes. Its planned identity has null in place of unknown parts, so it cannot be
+  // compared.
   const attributes = fieldsOfValue(value);
   const identity = fieldsOfValue(fate === "created" ? undefined : beforeIdentity);
   if (fate === "destroyed" && survivesDestruction(planned.address.resource.type, attributes)) return [];
@@ -152,7 +165,10 @@ function holderOf(
   return proof.keys.length === 0 ? [] : [{ ...proof, root, address, previousAddress, block, fate }];
 }
 
-/** A plan does not say which instance of a provider with `for_each` gets a new object. */
+/**
+ * The address of the provider configuration that manages an object. Undefined for a new object whose provider has
+ * `for_each`, because the plan does not say which instance of the provider creates it.
+ */
 function configurationOf(
   { config, plan }: PlannedRoot,
   provider: AbsProviderConfig,

@@ -1,33 +1,45 @@
 import type { IdentitySchema } from "@landform/schema";
 import { type Data, type Fields, fieldsOfData, uidField } from "../common/fields.js";
 
-/** What is known of one object. */
+/** What is known about a resource instance, for deciding whether it is the same remote object as another. */
 export interface Evidence {
   readonly type: string;
   /** The type of the provider, such as `aws`. */
   readonly providerType: string;
-  /** Names the provider configuration, which has one account. Undefined if it is not known. */
+  /**
+   * The address of the object's provider configuration. Objects with the same one are taken to be in the same account.
+   * Undefined if it is not known.
+   */
   readonly configuration?: string | undefined;
-  /** The servers that the provider's settings name. Undefined if they are not known. */
+  /** The server addresses in the provider's settings, as `endpointsOf` gives them. Undefined if they are not known. */
   readonly endpoints?: string | undefined;
   readonly attributes: Fields;
-  /** All attributes, with the nested ones. Few comparisons need them. */
+  /** Returns all attributes, including nested ones. It is a function because few comparisons need them. */
   readonly data: () => Data;
   /** The names of the type's required arguments, if they are known. */
   readonly required: readonly string[] | undefined;
-  /** The identity that the provider has reported. Empty if it has not. */
+  /** The resource identity that the provider has reported for the object. Empty if it has reported none. */
   readonly identity: Fields;
   readonly identitySchema?: IdentitySchema | undefined;
-  /** Whether the block sets `arn`, which then names something else, such as the target of a rule. */
+  /**
+   * True if the configuration sets `arn`. The ARN then names another object, such as the target of a rule, and not this
+   * one.
+   */
   readonly setsArn?: boolean;
 }
 
 export interface Proof {
   readonly evidence: Evidence;
-  /** Only objects with a key in common can be proved to be one. */
+  /**
+   * The object's globally unique ID and its identities, as strings. Two objects can be proven to be the same only if
+   * they share one of these keys.
+   */
   readonly keys: readonly string[];
   readonly globalId: string | undefined;
-  /** The reported or implied identity, if it is usable. */
+  /**
+   * The resource identity that the provider has reported, or that follows from the attributes. Undefined if it is
+   * incomplete.
+   */
   readonly identity: Fields | undefined;
 }
 
@@ -39,7 +51,10 @@ export function proofOf(evidence: Evidence): Proof {
   return { evidence, keys: globalId === undefined ? keys : [globalId, ...keys], globalId, identity };
 }
 
-/** The same for an object whose block and provider configuration are not known. */
+/**
+ * Like `proofOf`, for an object of which only the stored data is known, and not its block or its provider
+ * configuration.
+ */
 export function proofOfData(type: string, data: Data, identity: Data | undefined, required?: readonly string[]): Proof {
   const [providerType = type] = type.split("_", 1);
   return proofOf({
@@ -57,11 +72,15 @@ const azureId = /^\/(?:subscriptions\/[^/]+\/|providers\/Microsoft\.)/i;
 const arnWithAccount = /^arn:(?:[^:]*:){3}[^:]+:/;
 export const globalIdNames = ["arn", "self_link", "id"];
 
-/** The object's ARN, self link or Azure resource ID. One that another attribute repeats belongs to a parent. */
+/**
+ * The object's own ARN, self link or Azure resource ID. If another attribute has the same value, the ID is taken to be
+ * that of a parent, and the result is undefined.
+ */
 function ownGlobalId({ attributes, providerType, setsArn, required }: Evidence): string | undefined {
   if (setsArn || required?.includes("arn")) return undefined;
   if (attributes.has("id") && attributes.get("id") === undefined) return undefined;
-  // Each server that imitates S3 gives out the same ARNs, without an account.
+  // Outside the AWS provider, an ARN must include an account to be unique: every S3-compatible server gives out the
+  // same ARNs without one.
   const isArn = (text: string): boolean =>
     text.startsWith("arn:") && (providerType === "aws" || arnWithAccount.test(text));
   for (const name of globalIdNames) {
@@ -74,9 +93,12 @@ function ownGlobalId({ attributes, providerType, setsArn, required }: Evidence):
   return undefined;
 }
 
-/** The parts of an identity that say which account has the object. */
+/** The attributes of a resource identity that say which account or project the object belongs to. */
 const accountParts = ["account", "account_id", "arn", "project", "project_id", "subscription_id"];
-/** The parts that come from the provider's settings, unless the type has an attribute of that name. */
+/**
+ * The attributes of a resource identity that come from the provider's settings, unless the resource type has an
+ * attribute of the same name.
+ */
 export const providerParts = ["account", "account_id", "project", "project_id", "region", "subscription_id"];
 
 function identityProof(evidence: Evidence): Pick<Proof, "keys" | "identity"> {
@@ -91,7 +113,10 @@ function identityProof(evidence: Evidence): Pick<Proof, "keys" | "identity"> {
   return { keys: [...keys, JSON.stringify([configuration, type, own])], identity: parts };
 }
 
-/** Providers have stored identities whose parts are all null. */
+/**
+ * Whether an identity can be compared: no part is unknown, no required part is null, and some part has a value. Some
+ * providers have stored identities in which all parts are null.
+ */
 function isComplete(identity: Fields, schema: IdentitySchema | undefined): boolean {
   const parts = [...identity];
   const isMissing = (name: string): boolean => schema?.attributes.get(name)?.requiredForImport === true;
@@ -101,7 +126,10 @@ function isComplete(identity: Fields, schema: IdentitySchema | undefined): boole
   );
 }
 
-/** The identity that the attributes of the same names give, if they settle every part that is not the provider's. */
+/**
+ * Build an object's identity from its attributes of the same names, for when the provider has reported none. Returns
+ * undefined unless they supply all parts except those from the provider's settings.
+ */
 function impliedIdentity({ attributes, identitySchema }: Evidence): Fields | undefined {
   if (identitySchema === undefined) return undefined;
   const names = [...identitySchema.attributes.keys()].filter(

@@ -1,4 +1,5 @@
-// What a plan keeps of its providers, so that roots can be compared after their providers have stopped.
+// The facts about providers that a plan keeps, so that the objects of several root modules can be compared after their
+// providers have stopped.
 import { asMap, type Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { isReplace, type Plan } from "@landform/plan";
@@ -17,7 +18,7 @@ export function providerFacts(
   };
 }
 
-/** The required arguments of each type of which the plan destroys an object. */
+/** The names of the required arguments, for each resource type of which the plan destroys an object. */
 export function requiredArgumentsByType(
   plan: Pick<Plan, "changes" | "deferred">,
   schemas: SchemaSource,
@@ -31,17 +32,20 @@ export function requiredArgumentsByType(
   return requiredArguments;
 }
 
-/** A nested block that must be written counts as an argument. */
+/** The names of a resource type's required arguments, including the nested blocks of which at least one is required. */
 export const requiredArgumentsOf = memoize(({ block }: Schema): readonly string[] => [
   ...[...block.attributes].filter(([, { required }]) => required === true).map(([name]) => name),
   ...[...block.blockTypes].filter(([, { minItems }]) => minItems > 0).map(([name]) => name),
 ]);
 
 export const endpointSetting = /(?:^|_)(?:endpoints?|host|address|server|url)$/;
-/** This service of AWS only signs in, so its endpoint does not say where objects are. */
+/** AWS's token service is only used for signing in, so its endpoint does not say where objects are. */
 const signInService = "sts";
 
-/** The servers that a provider's unmarked settings name, as a text to compare. Empty if it uses its default. */
+/**
+ * The server addresses in a provider's settings, as one string for comparison. Empty if the provider uses its default
+ * servers. `settings` must have no marks.
+ */
 export function endpointsOf(settings: Value): string {
   if (settings.kind !== "known") return "";
   const named = [...asMap(settings)].filter(([name]) => endpointSetting.test(name));

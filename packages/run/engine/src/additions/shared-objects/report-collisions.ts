@@ -19,15 +19,18 @@ export interface SharedObjectProblem {
 }
 
 /**
- * An error for each block that is proved to destroy an object which another address goes on holding, or else a warning
- * for each pair of blocks that share an object. An exact plan gets only warnings.
- * With several roots, only pairs from different roots are reported.
+ * Report the addresses that manage the same remote object.
+ *
+ * Each block that is proven to destroy an object which another address still manages gets an error. If there is no such
+ * error, each pair of blocks that share an object gets a warning. A plan with `exact = true` gets only warnings. If
+ * several `roots` are given, only pairs from different root modules are reported.
  */
 export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dialect): readonly SharedObjectProblem[] {
   const all = findCollisions(roots);
   const losses = all.filter(({ kind }) => kind === "loss");
   const isRefused = losses.some(({ touched }) => touched.root.plan.exact !== true);
-  // A pair gets one message, which is about its deletion if it has one.
+  // Each pair of addresses gets only one message. Sort deletions first, so that the message is about the deletion if
+  // there is one.
   const deletionsFirst = all.toSorted(
     (a, b) => Number(b.touched.fate === "destroyed") - Number(a.touched.fate === "destroyed"),
   );
@@ -39,7 +42,10 @@ export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dia
   });
 }
 
-/** All instances of a block share one message, as do all objects of a deleted module, and both sides of a pair. */
+/**
+ * The key by which collisions are grouped into one message. All instances of a block share a key, as do all objects of
+ * a deleted module, and both directions of a pair.
+ */
 function mistakeOf({ touched, other, kind }: Collision): string {
   if (kind === "loss") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
   return JSON.stringify([touched, other].map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
@@ -88,7 +94,10 @@ function refusal({ touched, other }: Collision, all: readonly Collision[], diale
     : errorAt(subject?.range, summary, `${problem}\n\n${override}\n\n${advice}`);
 }
 
-/** A `removed` block keeps every instance of a deleted block, so it fits only if all of them are shared, or their module is deleted. */
+/**
+ * Whether to suggest a `removed` block rather than `state rm`. A `removed` block keeps every instance of a deleted
+ * block, so it fits only if all instances are shared, or if their whole module is deleted.
+ */
 function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect): boolean {
   const { config, plan } = holder.root;
   if (holder.block !== undefined || plan.mode !== "normal") return false;
@@ -99,8 +108,9 @@ function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect)
 }
 
 /**
- * The outermost module around an object that is no longer called. A copied module also shares objects for which there is
- * no proof, such as the policy of a bucket, so the advice keeps all of it.
+ * The outermost module around the object whose `module` block has been deleted. The advice then keeps that whole
+ * module: if it was a copy of another, it may also share objects that cannot be matched by ID, such as a bucket's
+ * policy.
  */
 function deletedModuleOf({ root, address }: Holder): string | undefined {
   const names = moduleOf(address.module);
@@ -113,7 +123,7 @@ function blockName({ address }: Pick<Holder, "address">): string {
   return formatConfigResource(configResourceOf(address));
 }
 
-/** The ID itself is never shown, because it may be a secret. */
+/** An object's address and source location, for a message. Its ID is never shown, because it may be a secret. */
 function described({ root, address, block }: Holder): string {
   const name = `${formatAbsResourceInstance(address)}${root.name === undefined ? "" : ` of ${root.name}`}`;
   return block === undefined ? name : `${name} (${block.range.filename} line ${block.range.start.line})`;

@@ -3,15 +3,17 @@ import type { Holder, StoredObjectTest } from "./holders.js";
 import { globalIdNames, providerParts } from "./proof.js";
 
 /**
- * A test that passes for each stored object which may be one of `holders`, because its JSON has the same global ID or a
- * part of the same identity. To parse all that a targeted plan leaves out would take much of that plan's time.
+ * Returns a cheap test for whether an object in the state may be the same remote object as one of `holders`. The test
+ * searches the object's raw JSON for the same globally unique ID, or for a part of the same identity. Parsing every
+ * object that a targeted plan leaves out would take too long.
  */
 export function storedCandidateTest(
   holders: readonly Pick<Holder, "address" | "globalId" | "identity">[],
 ): StoredObjectTest {
   const names = new Set([...globalIdNames, "uid"]);
   const texts = new Set<string>();
-  // An account has one object of these types, so their identities have nothing to search for.
+  // The types whose identity has no part to search for, as when it consists only of the account. Every object of such a
+  // type passes the test.
   const wholeTypes = new Set<string>();
   for (const { address, globalId, identity } of holders) {
     if (globalId !== undefined) texts.add(globalId);
@@ -28,13 +30,16 @@ export function storedCandidateTest(
   return (type, object) => wholeTypes.has(type) || hasText(object.attributesJson) || hasText(object.identityJson);
 }
 
-// A regular expression has a limited size.
+// The size of a regular expression is limited, so the search uses several patterns, and only the start of a long text.
 const textsPerPattern = 200;
 const comparedLength = 300;
-/** A string with an escape, a number and a bool can be compared only after parsing. */
+/**
+ * Matches the start of a JSON value that cannot be compared as raw text: a string with an escape, a number or a
+ * boolean. Such a value counts as a possible match.
+ */
 const needsParsing = String.raw`"[^"\\]*\\|[-\dtf]`;
 
-/** Patterns for a JSON member with one of the names, whose value may be one of the texts. */
+/** Regular expressions that match a JSON member whose name is in `names`, and whose value may be one of `texts`. */
 function memberPatterns(names: readonly string[], texts: readonly string[]): readonly RegExp[] {
   const literals = texts.map((text) => RegExp.escape(`"${text}"`.slice(0, comparedLength)));
   const patterns: RegExp[] = [];
@@ -47,7 +52,10 @@ function memberPatterns(names: readonly string[], texts: readonly string[]): rea
 
 const plainName = /^\w+$/;
 
-/** The longest part is the least likely to be in other objects. */
+/**
+ * The part of an identity to search for. The longest part is chosen, because it is the least likely to occur in other
+ * objects. Parts that come from the provider's settings, such as the region, are skipped.
+ */
 function longestOwnPart(identity: Fields): { readonly name: string; readonly text: string } | undefined {
   return [...identity]
     .flatMap(([name, text]) => (text && plainName.test(name) && !providerParts.includes(name) ? [{ name, text }] : []))

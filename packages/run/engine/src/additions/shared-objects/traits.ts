@@ -5,14 +5,20 @@ import { globalIdNames, proofOfData } from "./proof.js";
 import { requiredArgumentsOf } from "./provider-facts.js";
 
 export interface Traits {
-  /** Two objects with one of these in common may be one. Only the global ID can match across types. */
+  /**
+   * Strings made from the object's IDs, identity and arguments. Two objects that share one of them may be the same
+   * remote object. All but the globally unique ID include the type, and so match only within it.
+   */
   readonly texts: readonly string[];
   readonly globalId: string | undefined;
 }
 
 const digest = /^[0-9a-f]{40,}$/;
 
-/** The object's IDs, its identity and its arguments, as texts to compare. What is empty says nothing. */
+/**
+ * Turn an object's IDs, identity and arguments into strings for comparison. Empty values are left out, because they
+ * identify nothing.
+ */
 export function traitsOf(type: string, { attributesJson, identityJson }: StoredObject, schema: Schema): Traits {
   const object = parseObject(attributesJson);
   const required = requiredArgumentsOf(schema);
@@ -21,7 +27,8 @@ export function traitsOf(type: string, { attributesJson, identityJson }: StoredO
     return attribute === undefined ? name !== "timeouts" : attribute.required === true || attribute.optional === true;
   };
   const entries = Object.entries(object).filter(([, value]) => !isEmpty(value));
-  // Files with equal content have one digest as their ID, wherever they are.
+  // If the ID is a content hash, as that of a `local_file` is, add the required arguments. Otherwise two files with
+  // equal content would match even at different paths.
   const ids = entries
     .filter(([name]) => globalIdNames.includes(name))
     .map(([name, id]) => (digest.test(String(id)) ? [name, id, required.map((each) => object[each])] : [name, id]));

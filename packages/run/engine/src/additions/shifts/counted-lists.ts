@@ -13,27 +13,36 @@ import type { BlockSchema } from "@landform/schema";
 import { resourceConfig } from "../../evaluate/resource-config.js";
 import { resourceSchema, type SchemaSource } from "../../providers/schemas.js";
 
-/** A resource block or a module call with `count`, in one instance of its module. */
+/** A resource block or a module call with `count`, within one instance of the module that contains it. */
 export interface CountedList {
-  /** Without an index, such as `module.network.aws_subnet.private`. */
+  /** The block's address without an index, such as `module.network.aws_subnet.private`. */
   readonly address: string;
   readonly module: ModuleInstance;
   readonly block: ResourceConfig | ModuleCall;
-  /** A resource block has one series, and a module call has one for each object in it. */
+  /**
+   * The changes of the list's instances, grouped by resource. A resource block has one group, under the key `""`. A
+   * module call has one for each resource instance inside the module.
+   */
   readonly series: Map<string, Series>;
-  /** By each index that the stored state has: its address there, which differs before a pending move. */
+  /**
+   * For each index that exists in the state, its address there. That address differs from the configured one if the
+   * plan moves the block.
+   */
   readonly stored: Map<number, string>;
   newLength: number;
 }
 
-/** The changes whose addresses differ only in the index of one list. */
+/**
+ * The changes whose addresses differ only in one `count` index, such as `module.app[0].aws_instance.web` and
+ * `module.app[1].aws_instance.web`.
+ */
 export interface Series {
   readonly block: ResourceConfig;
   readonly schema: BlockSchema;
   readonly changes: Map<number, ResourceInstanceChange>;
 }
 
-/** The new index of each item that has shifted, by its old one. */
+/** Maps the old `count` index of each item that has changed position to its new index. */
 export type Shift = ReadonlyMap<number, number>;
 
 export function altersObject({ change: { action } }: ResourceInstanceChange): boolean {
@@ -44,7 +53,10 @@ export function addressIn(module: ModuleInstance, name: string): string {
   return module.length === 0 ? name : `${formatModuleInstance(module)}.${name}`;
 }
 
-/** The lists in which the plan's `changes` are. Objects that were deleted by hand still take up their index in the state. */
+/**
+ * Group the plan's changes by the resource blocks and module calls with `count` that they belong to. An object that was
+ * deleted outside landform still counts as having its index in the state.
+ */
 export function countedLists(
   { changes, drift }: Pick<Plan, "changes" | "drift">,
   config: ModuleNode,
@@ -76,7 +88,10 @@ export function countedLists(
 
 const nameOf = formatAbsResourceInstance;
 
-/** The list of the call at `depth` in `address`, or of the resource after the last call. Undefined if it has no `count` now. */
+/**
+ * Find or create the entry in `lists` for the module call at `depth` in the address, or for the resource if `depth` is
+ * past the last call. Returns undefined if that block no longer has `count`.
+ */
 function listAt(
   { module: steps, resource }: AbsResourceInstance,
   depth: number,
@@ -96,7 +111,10 @@ function listAt(
   return list;
 }
 
-/** The part of `previous` that corresponds to the call or resource at `depth` in `address`. */
+/**
+ * The part of the `previous` address that corresponds to the module call or resource at `depth` in `address`. The two
+ * addresses differ if the object has moved.
+ */
 function storedPrefix(previous: AbsResourceInstance, address: AbsResourceInstance, depth: number): string {
   if (depth === address.module.length) return nameOf(previous);
   const callsBelow = address.module.length - depth - 1;

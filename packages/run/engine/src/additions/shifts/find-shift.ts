@@ -1,4 +1,5 @@
-// An item has shifted if the plan gives one index the values that identify the object at another.
+// Detects that the items of a `count` list have changed position, as when the first is removed. An item has shifted if
+// the plan gives one index the values, such as the name, that now identify the object at another index.
 import { attributeStep, formatPath, type Path, type Value } from "@landform/cty";
 import { leavesOf, type ResourceInstanceChange } from "@landform/plan";
 import { writtenAt } from "../../evaluate/written-argument.js";
@@ -6,14 +7,15 @@ import { valueAt } from "../../resource/value-at.js";
 import { equalAt, namesOf, unmarked } from "../common/object-names.js";
 import { altersObject, type CountedList, type Series, type Shift } from "./counted-lists.js";
 
-/** The shift that the objects of `list` show. It is empty if there is none. */
+/** Map the old index of each shifted item of `list` to its new index. The result is empty if no item has shifted. */
 export function findShift(list: CountedList): Shift {
   return longest(Array.from(list.series.values(), shiftIn));
 }
 
 /**
- * An object is known by its name, or else by the arguments that force its replacement. If the plan would destroy an object
- * that has neither, all of its arguments count.
+ * Find the shifted items among the instances of one resource. An item is recognized by its name, or by the arguments
+ * that force its replacement. If neither moves between indexes, all arguments are compared, but only a shift of an
+ * object that the plan would destroy is reported.
  */
 function shiftIn(series: Series): Shift {
   const changes = [...series.changes.values()];
@@ -22,7 +24,8 @@ function shiftIn(series: Series): Shift {
   const forcing = changes.flatMap(({ requiredReplace }) => requiredReplace);
   const identifying = distinct([...names, ...forcing]).filter((path) => passesOn(series, path));
   if (identifying.length > 0) {
-    // In a list of pairs, such as roles with policies, the part that stays in place tells the items apart.
+    // Also try with the arguments that do not change. In a list of pairs, such as roles with policies, the value that
+    // moves may not be unique by itself.
     const constant = argumentPaths(series).filter((path) => !changes.some((each) => mayChangeAt(path, each)));
     const attempts = [identifying, [...identifying, ...constant], names];
     return longest(attempts.map((paths) => matchItems(series, paths, names)));
@@ -34,27 +37,31 @@ function shiftIn(series: Series): Shift {
   return [...shift.keys()].some(isDestroyed) ? shift : new Map();
 }
 
-/** Where the block sets the names of its objects. A generated name says nothing about the list. */
+/**
+ * The paths of the name arguments that the configuration sets. A name that the provider generates is left out, because
+ * it says nothing about the list's items.
+ */
 export function namePaths({ block, schema, changes }: Series): readonly Path[] {
   const stored = [...changes.values()].find(({ change }) => change.before.kind !== "null");
   const names = stored === undefined ? [] : namesOf(stored.change.before, schema);
   return names.map(({ path }) => path).filter((path) => writtenAt(block.body, path) !== undefined);
 }
 
-/** The arguments and nested blocks that the block sets. */
+/** The paths of the arguments and nested blocks that the configuration sets in the resource block. */
 export function argumentPaths({ block, schema }: Series): readonly Path[] {
   return [...schema.attributes.keys(), ...schema.blockTypes.keys()]
     .map((name) => [attributeStep(name)])
     .filter((path) => writtenAt(block.body, path) !== undefined);
 }
 
-/** Whether the plan gives an index the value at `path` that another one has. */
+/** Whether the plan gives some instance the value at `path` that an existing instance has now. */
 function passesOn({ changes }: Series, path: Path): boolean {
   const receivers = [...changes.values()].filter((each) => each.change.action === "create" || mayChangeAt(path, each));
   if (receivers.length === 0) return false;
   const stored = new Set(Array.from(changes.values(), ({ change }) => signatureOf(change.before, [path])));
   const isHeld = (signature: string | undefined): boolean => signature !== undefined && stored.has(signature);
-  // A new object shares the constant arguments with all others.
+  // An argument that is the same in all instances is no sign of a shift, even though a new instance gets that value
+  // too.
   const isConstant = stored.size - Number(stored.has(undefined)) === 1 && !receivers.some(altersObject);
   return !isConstant && receivers.some(({ change }) => isHeld(signatureOf(change.after, [path])));
 }
@@ -63,7 +70,10 @@ function mayChangeAt(path: Path, planned: ResourceInstanceChange): boolean {
   return altersObject(planned) && equalAt(path, planned.change.before, planned.change.after) !== true;
 }
 
-/** Pair the old and the new indexes that alone have some values at `paths`, unless their `names` differ. */
+/**
+ * Pair each old index with the new index that gets its values at `paths`. A pair counts only if no other index has
+ * those values, and if the objects' `names` do not differ.
+ */
 function matchItems({ changes }: Series, paths: readonly Path[], names: readonly Path[]): Shift {
   const olds = Map.groupBy(changes, ([, { change }]) => signatureOf(change.before, paths));
   const news = Map.groupBy(changes, ([, { change }]) => signatureOf(change.after, paths));
@@ -78,7 +88,10 @@ function matchItems({ changes }: Series, paths: readonly Path[], names: readonly
   return shift;
 }
 
-/** A text that is equal for objects with equal values at `paths`. Undefined if one is unknown, or if all are empty. */
+/**
+ * The values of `object` at `paths`, as one string for comparison. Undefined if any of them is unknown, or if all are
+ * empty.
+ */
 function signatureOf(object: Value, paths: readonly Path[]): string | undefined {
   if (object.kind !== "known") return undefined;
   const parts = paths.map((path) => valueAt(unmarked(object), path)).map((value) => value && leavesOf(value));

@@ -5,10 +5,17 @@ import { type Expression, formatTraversal, parseTemplate, type TraversalStep, wa
 import { addressIn } from "./counted-lists.js";
 import { definitionOf, referencesOf } from "./list-sources.js";
 
-/** With `order`, a list counts as equal to its length, and to a list that has one element for each of its own. */
+/**
+ * How strictly to compare expressions. With `value` they must be the same value. With `order` they need only follow the
+ * same list, so `var.names`, `length(var.names)` and `var.names[*].id` all count as equal.
+ */
 type Aspect = "order" | "value";
 
-/** Gives two expressions the same identity only if the code proves that they are one list. A block's identity is its address. */
+/**
+ * Gives each expression a string, its "identity". Two expressions get the same identity only if the code proves that
+ * they refer to the same list, such as a local value and the variable that defines it. The identity of a resource or
+ * module call is its address.
+ */
 export class ListIdentities {
   readonly #config: ModuleNode;
   readonly #known = new Map<string, string>();
@@ -45,12 +52,18 @@ export class ListIdentities {
     }
   }
 
-  /** Whether the identity of a `count` stands for the length of one list, and not for another number. */
+  /**
+   * Whether a `count` with this identity is the length of a list, as in `length(var.names)`, rather than some other
+   * number.
+   */
   isLength(identity: string): boolean {
     return this.#measured.has(identity);
   }
 
-  /** The lists from which `expression` takes the element at `count.index`. */
+  /**
+   * The identities of the lists that `expression` indexes with `count.index`, as in `var.names[count.index]` or with
+   * `element`.
+   */
   indexedIn(expression: Expression, module: ModuleInstance): readonly string[] {
     const found: string[] = [];
     walkExpressions(expression, (part) => {
@@ -70,7 +83,7 @@ export class ListIdentities {
     const address = addressIn(module, formatReferenceable(subject));
     const key = `${aspect} ${address}`;
     if (!this.#known.has(key)) {
-      // An invalid configuration may have a cycle.
+      // Store a provisional result before recursing, because an invalid configuration may have a reference cycle.
       this.#known.set(key, address);
       const definition = definitionOf(subject, module, this.#config);
       if (definition && !definition.becomesSet)
@@ -79,7 +92,10 @@ export class ListIdentities {
     return this.#known.get(key) + stepsText(remaining);
   }
 
-  /** Keeps the identities of nested local values from growing exponentially. */
+  /**
+   * A short unique name, such as `#3`, for an expression or a long identity. Without it, the identities of local values
+   * that are built from each other would grow exponentially.
+   */
   #shortName(thing: Expression | string): string {
     const name = this.#shortNames.get(thing) ?? `#${this.#shortNames.size}`;
     this.#shortNames.set(thing, name);
@@ -94,7 +110,10 @@ function unwrapped(expression: Expression): Expression | undefined {
   return parseTemplate(expression.json.value, expression.range.filename, expression.range.start).value;
 }
 
-/** The list in `length(list)`, `list[*].id`, `[for item in list : …]` and `enabled ? list : []`. */
+/**
+ * The list whose order `expression` follows: `list` in `length(list)`, `list[*].id`, `[for item in list : …]` and
+ * `enabled ? list : []`. Undefined for any other expression.
+ */
 function orderingPart(expression: Expression): Expression | undefined {
   switch (expression.kind) {
     case "call":
@@ -116,7 +135,7 @@ function isEmpty(expression: Expression): boolean {
   return expression.kind === "literal" && literalText(expression.value) === "0";
 }
 
-/** The same for `.name` and `["name"]`. */
+/** Format traversal steps so that `.name` and `["name"]` give the same text. */
 function stepsText(steps: readonly TraversalStep[]): string {
   return steps.map((step) => `[${step.kind === "splat" ? "*" : JSON.stringify(plainKey(step))}]`).join("");
 }

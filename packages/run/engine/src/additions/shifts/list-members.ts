@@ -10,26 +10,38 @@ import { argumentPaths, namePaths } from "./find-shift.js";
 import { ListIdentities } from "./list-identities.js";
 import { ListSources, refersTo, type Source } from "./list-sources.js";
 
-/** What the code says about a block's items. */
+/** What the configuration shows about which list a block with `count` takes its items from. */
 export interface Member {
   readonly list: CountedList;
-  /** The identity of its `count`. */
+  /**
+   * A string that identifies the block's `count` expression. Blocks that count the same list have the same string; see
+   * `ListIdentities`.
+   */
   readonly counted: string;
   readonly countsList: boolean;
-  /** Whether an argument takes the element at `count.index` of a list. */
+  /** True if an argument indexes a list with `count.index`, as in `var.names[count.index]`. */
   readonly indexesList: boolean;
-  /** The addresses of the counted blocks that it may refer to by index. */
+  /**
+   * The addresses of the blocks with `count` that this block may refer to by index, as in
+   * `aws_instance.web[count.index]`.
+   */
   readonly parents: readonly string[];
-  /** The block itself, and the sources of its `count` and of the arguments that use the index. */
+  /**
+   * The block itself, and the variables, local values and blocks that are read by its `count` and by its arguments that
+   * use `count.index`.
+   */
   readonly origins: readonly Source[];
   readonly numberedIn: (shift: Shift) => readonly NumberedArgument[];
-  /** Whether it takes its items from the list with this identity, in an argument that does not stay at its index. */
+  /**
+   * Whether an argument indexes the list `identity` with `count.index`, and the values of all such arguments move along
+   * with the items in `shift`.
+   */
   readonly takesItemsOf: (identity: string, shift: Shift) => boolean;
 }
 
 interface NumberedArgument {
   readonly name: string;
-  /** Undefined in a module call. */
+  /** The argument's expression. Undefined if the argument belongs to a resource inside a module call with `count`. */
   readonly expression: Expression | undefined;
 }
 
@@ -72,7 +84,10 @@ function expressionsOf({ block, series }: CountedList): readonly Expression[] {
   return Array.from(parts, ({ expression }) => expression);
 }
 
-/** In a module call, only the names of its objects are compared. */
+/**
+ * The arguments whose values stay at their index when the items shift, such as `name = "web-${count.index}"`. For a
+ * module call with `count`, only the name arguments of the resources inside it are checked.
+ */
 function numberedArguments(
   list: CountedList,
   shift: Shift,

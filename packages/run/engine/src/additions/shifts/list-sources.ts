@@ -6,22 +6,30 @@ import type { Expression, TraversalStep } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { addressIn } from "./counted-lists.js";
 
-/** The way into a value. An undefined key is computed, so it may be any. */
+/**
+ * A path into a value, as attribute names, keys and indexes. An undefined step is a computed key, which may be any key.
+ */
 type Keys = readonly (string | undefined)[];
 
-/** A part of a variable, local value or block. */
+/** Something that an expression reads: the part at `keys` of the variable, local value or block at `address`. */
 export interface Source {
   readonly address: string;
   readonly keys: Keys;
 }
 
-/** Ends a cycle such as `a = local.a.b`. With fewer keys, a source only stands for a larger part. */
+/**
+ * The longest path that is followed. The limit ends a cycle such as `a = local.a.b`. Cutting a path short is safe,
+ * because a shorter path covers a larger part of the value.
+ */
 const mostKeys = 6;
 
-/** A part of their result is the same part of one of their arguments. */
+/** Functions that pass parts of their arguments through unchanged: for example, `merge(a, b).x` is `a.x` or `b.x`. */
 const choosingFunctions = ["try", "coalesce", "merge"];
 
-/** Follows expressions through locals, inputs and outputs to where their values may come from. */
+/**
+ * Finds the variables, local values and blocks that an expression may get its value from, by following references
+ * through local values, module inputs and module outputs.
+ */
 export class ListSources {
   readonly #config: ModuleNode;
   readonly #known = new Map<string, readonly Source[]>();
@@ -30,7 +38,10 @@ export class ListSources {
     this.#config = config;
   }
 
-  /** The sources of the part at `keys`. A condition or a key, as in `var.lists[var.env]`, is none unless it uses the index. */
+  /**
+   * Find what the part of `expression` at `keys` may come from. A condition or an index key, such as `var.env` in
+   * `var.lists[var.env]`, is not included unless it uses `count.index`.
+   */
   of(expression: Expression, module: ModuleInstance, keys: Keys = []): readonly Source[] {
     const of = (parts: readonly Expression[], at: Keys = []) => parts.flatMap((part) => this.of(part, module, at));
     const ofElement = (collection: Expression, key: Expression) =>
@@ -74,7 +85,7 @@ export class ListSources {
     const name = JSON.stringify(own);
     let sources = this.#known.get(name);
     if (sources === undefined) {
-      // An invalid configuration may have a cycle.
+      // Store an empty result before recursing, because an invalid configuration may have a reference cycle.
       this.#known.set(name, []);
       const definition = definitionOf(subject, module, this.#config);
       sources = [own, ...new Set(definition ? this.of(definition.expression, definition.module, keys) : [])];
@@ -84,7 +95,10 @@ export class ListSources {
   }
 }
 
-/** Whether one of two sources may contain the other. */
+/**
+ * Whether two references may read the same data, because one path may lead into the other, as with `var.a` and
+ * `var.a.b`.
+ */
 export function mayOverlap(a: Source, b: Source): boolean {
   return a.address === b.address && a.keys.every((key, depth) => mayMatch(key, b.keys[depth]));
 }
@@ -93,7 +107,10 @@ function mayMatch(a: string | undefined, b: string | undefined): boolean {
   return a === undefined || b === undefined || a === b;
 }
 
-/** The keys of `steps`, and then `rest`. A splat ends them, because all attributes of a list's items shift together. */
+/**
+ * The keys of `steps`, followed by `rest`. The path ends at a splat (`[*]`), because all attributes of a list's items
+ * shift together.
+ */
 function keysOf([step, ...steps]: readonly TraversalStep[], rest: Keys): Keys {
   if (step === undefined) return rest;
   return step.kind === "splat" ? [] : [plainKey(step)?.toString(), ...keysOf(steps, rest)];
@@ -108,11 +125,14 @@ function constantKey(expression: Expression): string | undefined {
 interface ListDefinition {
   readonly expression: Expression;
   readonly module: ModuleInstance;
-  /** The variable's type gives the items another order. */
+  /** True if the value is passed to a variable of a set type, which does not keep the order of the items. */
   readonly becomesSet?: boolean;
 }
 
-/** As `definitionsOf`, except for a whole module and for an input that differs between the instances of its call. */
+/**
+ * The expression that defines a local value, module input or module output. Returns undefined for a reference to a
+ * whole module, and for an input that differs between the instances of its module call.
+ */
 export function definitionOf(
   subject: Reference["subject"],
   module: ModuleInstance,
@@ -124,7 +144,8 @@ export function definitionOf(
   if (definition === undefined) return undefined;
   const { expression, place } = definition;
   if (subject.kind !== "variable") return { expression, module: place.module };
-  // Each instance of the call then has a list of its own.
+  // If the input uses `count` or `each`, every instance of the module gets a different list, so there is no single
+  // definition.
   if (refersTo("count", expression) || refersTo("each", expression)) return undefined;
   return { expression, module: place.module, becomesSet: node.module.variables.get(subject.name)?.type.kind === "set" };
 }

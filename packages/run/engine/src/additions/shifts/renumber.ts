@@ -1,8 +1,9 @@
 import type { CountedList, Shift } from "./counted-lists.js";
 
 /**
- * The moves that give each shifted object its new index, as addresses of the stored state. Each goes to an address that is
- * free by then. An object that is in the way and no longer listed goes behind the list's end, where the plan destroys it.
+ * The `state mv` steps, in order, that give each shifted object its new index. Each step moves an object to an address
+ * that is free by then. An object whose item was removed from the list is first moved past the list's end, where the
+ * next plan destroys it.
  */
 export function renumber(list: CountedList, shift: Shift): readonly (readonly [from: string, to: string])[] {
   const { stored } = list;
@@ -21,14 +22,16 @@ export function renumber(list: CountedList, shift: Shift): readonly (readonly [f
     if (stored.has(end)) moves.push([end, spare++]);
     fill(end);
   }
-  // The rest trade places, so one of each cycle steps aside.
+  // The remaining objects swap places in cycles. For each cycle, move one object to a free index first, and to its
+  // final index last.
   for (const [from, to] of pending) {
     pending.delete(from);
     moves.push([from, spare]);
     fill(from);
     moves.push([spare, to]);
   }
-  // A pending move of the whole list also takes along the indexes that are new.
+  // Take the block's address from the state, also for new indexes. If the plan moves the whole block, that move then
+  // applies to those indexes too.
   const [sample = ""] = stored.values();
   const storedList = /^(.*)\[\d+\]$/s.exec(sample)?.[1] ?? list.address;
   const addressOf = (index: number): string => stored.get(index) ?? `${storedList}[${index}]`;

@@ -1,5 +1,6 @@
-// Not every block shows that its list has shifted. A password has no name, and an attachment holds only IDs that are still
-// unknown. If they stayed behind when the others are moved, they would go to the neighbour.
+// Finds the blocks that follow a shifted `count` list without showing it in their own values. For example, a
+// `random_password` has no name, and an attachment has only IDs that are still unknown. If they were not moved with the
+// other blocks, they would end up with the neighbouring item.
 import type { ModuleNode } from "@landform/config";
 import { addToGroup } from "@landform/diagnostics";
 import type { CountedList, Shift } from "./counted-lists.js";
@@ -9,20 +10,29 @@ import { mayOverlap, type Source } from "./list-sources.js";
 export interface ShiftedList {
   readonly list: CountedList;
   readonly shift: Shift;
-  /** The arguments whose values stay at their index, so that a moved object would get its neighbour's. */
+  /**
+   * The arguments whose values depend on the index itself, such as `"web-${count.index}"`. A moved object would get the
+   * value of its neighbour.
+   */
   readonly numbered: readonly string[];
 }
 
 export interface SharedShifts {
   readonly shifted: readonly ShiftedList[];
-  /** The lists that may have shifted too. */
+  /** The blocks with `count` that may have shifted too, although the code does not prove it. */
   readonly doubtful: readonly CountedList[];
 }
 
-/** A block that neither counts nor indexes a list may belong to any list of its length. */
+/**
+ * A placeholder source that matches every list. It is used for a block that neither counts nor indexes a list, as with
+ * `count = 3`, and so may belong to any list of that length.
+ */
 const anyList: Source = { address: "*", keys: [] };
 
-/** The `evident` shifts, and the other `lists` that share them. Such a list has the same old and new length. */
+/**
+ * Extend the shifts that the planned values show (`evident`) to the other `lists` that follow the same items. Such a
+ * list must have the same length as the shifted one, both before and after the plan.
+ */
 export function withSharedShifts(
   evident: ReadonlyMap<CountedList, Shift>,
   lists: readonly CountedList[],
@@ -42,8 +52,11 @@ export function withSharedShifts(
 }
 
 /**
- * A block follows if it counts a shifted block, or the list that such a block counts and takes its items from. It also
- * follows a block to which it refers by index, if both count the same plain number.
+ * Find the blocks that the code proves to shift along with an `evident` one. That is so for a block:
+ *
+ * - whose `count` is the length of a shifted block,
+ * - whose `count` is the length of the list that a shifted block counts and takes its items from, or
+ * - that refers to a shifted block by index, if both have the same plain number as `count`.
  */
 function provedShifts(
   evident: ReadonlyMap<CountedList, Shift>,
@@ -61,9 +74,10 @@ function provedShifts(
     prove(member, shift);
     if (member.takesItemsOf(member.counted, shift)) byIdentity.set(linkOf(member.counted, member), shift);
   }
-  // A child stays with its parents if none of them moves.
+  // A block that refers to other counted blocks by index is considered only if one of those shifts. Otherwise it must
+  // stay with them.
   const takeFollowers = indexBy(members, ({ parents, counted }) => (parents.length > 0 ? parents : [counted]));
-  // The loop also visits the entries that it adds.
+  // Iterating over the map also visits the entries that the loop adds to it.
   for (const [leader, leading] of proved) {
     for (const member of takeFollowers(leader, [leader.list.address, leader.counted])) {
       if (proved.has(member)) continue;
@@ -77,7 +91,7 @@ function provedShifts(
   return proved;
 }
 
-/** `shifted`, and the equally long members that share a source with one of the result. */
+/** The `shifted` blocks, plus each block of the same length that may read the same list as one of them, recursively. */
 function relatedMembers(shifted: Iterable<Member>, members: readonly Member[]): ReadonlySet<Member> {
   const waiting = new Map<string, { readonly member: Member; readonly source: Source }[]>();
   for (const member of members)
@@ -100,7 +114,10 @@ function linkOf(name: string, { list }: Member): string {
   return `${list.stored.size} ${list.newLength} ${name}`;
 }
 
-/** The result finds the members that have one of `names` and the lengths of `like`. It answers once for each name. */
+/**
+ * Index `members` by the names from `namesOf`. The returned function finds the members that have one of `names`, and
+ * the same old and new length as `like`. It removes what it returns, so each name gives its members only once.
+ */
 function indexBy(
   members: readonly Member[],
   namesOf: (member: Member) => readonly string[],

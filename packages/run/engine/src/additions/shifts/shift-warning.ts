@@ -11,12 +11,15 @@ import { findShift } from "./find-shift.js";
 import { renumber } from "./renumber.js";
 import { type SharedShifts, type ShiftedList, withSharedShifts } from "./shared-shifts.js";
 
-/** With more commands than this, only `for_each` is offered where the user can edit the code. */
+/**
+ * The most `state mv` commands that the warning lists. With more, it suggests only a change to `for_each`, provided
+ * that the code is in the user's own modules.
+ */
 const mostCommands = 24;
 
 /**
- * One warning for all the `count` lists whose items have changed places, so that the plan destroys objects that are still
- * listed, or gives them their neighbours' names. It shows no values.
+ * One warning about all `count` lists whose items have changed position, as when the first item is removed. The plan
+ * then destroys objects that are still wanted, or gives them their neighbours' names. The warning shows no values.
  */
 export function shiftWarning(
   plan: Plan,
@@ -52,7 +55,8 @@ function shiftedLists(plan: Plan, config: ModuleNode, schemas: SchemaSource): Sh
   }
   if (evident.size === 0) return none;
   const { shifted, doubtful } = withSharedShifts(evident, lists, config);
-  // What is in a shifted module instance moves with it, and is compared with the wrong objects until then.
+  // Leave out the lists inside a shifted module instance. They move together with that instance, and until then the
+  // plan compares them with the wrong objects.
   const moving = new Set(
     shifted.flatMap(({ list, shift }) => [...shift].flat().map((index) => `${list.address}[${index}]`)),
   );

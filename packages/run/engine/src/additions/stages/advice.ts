@@ -1,13 +1,17 @@
-// The code and the commands that a stage's errors suggest. None of them may change a declared environment.
+// The code snippets and commands that errors suggest in a stage, which is an on-demand copy of an environment, such as
+// one for a pull request. No suggestion may change a permanent environment.
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { commandOf, shellWord, withTarget } from "@landform/dialect";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { OperationContext, Stage } from "../../operation.js";
 
 interface Condition {
-  /** An expression of the root module that is true in stages. It can follow a `!`. */
+  /**
+   * An HCL expression for the root module that is true only in a stage (an on-demand environment). It is safe to put
+   * `!` in front of it.
+   */
   readonly condition: string;
-  /** Paragraphs about what the expression needs. */
+  /** Paragraphs for the error message that tell the user what to declare before `condition` works. */
   readonly setup: readonly string[];
 }
 
@@ -28,7 +32,11 @@ export function ownObjectAdvice(block: string, { name, workspace, workspacePrefi
   return `If the object belongs to ${name} alone, as after an interrupted apply, add this to the root's landform.hcl until it is imported:\n\n  lifecycle "${block}" { allow_shared_destroy = ${value} }`;
 }
 
-/** The command always names the stage. Without the `TF_WORKSPACE` of this run, it could edit an environment's state. */
+/**
+ * The `state rm` command that removes the objects of `changes` from the stage's state. The command always names the
+ * stage, because if the user ran it without this run's `TF_WORKSPACE`, it could edit the state of a permanent
+ * environment.
+ */
 export function forgetCommand(
   changes: readonly ResourceInstanceChange[],
   { name }: Stage,

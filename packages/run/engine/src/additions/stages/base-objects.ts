@@ -23,24 +23,31 @@ import { reachesObject, settingsIn } from "./provider-place.js";
 export interface BaseObject extends Proof {
   readonly address: AbsResourceInstance;
   readonly naming: Naming | undefined;
-  /** The attributes in which an object with the same ID differs if it is in another place. */
+  /**
+   * The attributes that say where the object is, such as its region or its parent. An object with the same ID is a
+   * different object if it differs in one of them.
+   */
   readonly place: readonly string[];
   readonly providerSettings: () => Data | undefined;
 }
 
 const settingsData = memoize(dataOfValue);
 
-/** The objects that a stage must keep off, indexed by ID and by name. */
+/**
+ * The objects of a base environment, such as `dev`, indexed by ID and by name. A stage that copies that environment,
+ * such as `pr-12`, must not take over, change or destroy them.
+ */
 export class BaseObjects {
   readonly #byKey = new Map<string, BaseObject[]>();
   readonly #nameArguments = new Set<string>();
   readonly #settings: ReadonlyMap<string, Value>;
 
-  /** `settings` are those of the stage's providers, as far as they have been configured. */
+  /** `settings` has the settings of each of the stage's providers that has been configured so far. */
   constructor(base: StageBase, schemas: SchemaSource, settings: ReadonlyMap<string, Value>) {
     this.#settings = settings;
     for (const object of storedObjects(base, schemas)) this.#add(object);
-    // Once an object is imported, the state says more about it than its block.
+    // Also add the objects that the base is going to import. Skip those that are in its state already, because the
+    // state has more details than the `import` block.
     for (const object of objectsToImport(base, schemas))
       if (!keysOfObject(object).some((key) => this.#byKey.has(key))) this.#add(object);
   }
@@ -50,7 +57,10 @@ export class BaseObjects {
     for (const key of keysOfObject(object)) addToGroup(this.#byKey, key, object);
   }
 
-  /** The object whose name and scope `value` has. If `isFinal`, an unknown scope is the provider's default. */
+  /**
+   * The object of the base environment that has the same name as `value`, in the same scope, such as a region. If
+   * `isFinal`, a scope argument that is still unknown is assumed to get the provider's default, and so to match.
+   */
   namedBy(planned: ResourceInstanceChange, value: Value, isFinal: boolean): BaseObject | undefined {
     const fields = fieldsOfValue(value);
     return this.#lookUp(keysOf(planned, fields, [...this.#nameArguments])).find(
@@ -58,7 +68,7 @@ export class BaseObjects {
     );
   }
 
-  /** The object that the stage's state holds too, at the address of `planned`. */
+  /** The object of the base environment that the stage's state has too, as the existing object of `planned`. */
   heldBy(planned: ResourceInstanceChange): BaseObject | undefined {
     const data = dataOfValue(planned.change.before);
     const fields = fieldsOfValue(planned.change.before);
@@ -84,7 +94,8 @@ export class BaseObjects {
     const settings = this.#settings.get(formatAbsProviderConfig(provider));
     if (settings === undefined) return true;
     const [own, base] = [settingsData(settings), other.providerSettings()];
-    // Only a server that imitates AWS gives out the global IDs of another.
+    // Equal ARNs or other global IDs mean the same object, whatever the other settings. The exception is a custom
+    // endpoint, because an AWS emulator gives out the same IDs as other servers.
     if (sharesGlobalId) return !base?.endpoints || reachesObject({ endpoints: own.endpoints }, base, new Map());
     return reachesObject(own, base, other.evidence.attributes);
   }
@@ -124,7 +135,10 @@ function storedObjects({ state, values }: StageBase, schemas: SchemaSource): rea
   });
 }
 
-/** The objects that the base's `import` blocks name. A stage that leaves an import out must not take its name. */
+/**
+ * The objects that the base environment's `import` blocks name. A stage that skips such an import must not create an
+ * object with the same name.
+ */
 function objectsToImport({ values }: StageBase, schemas: SchemaSource): readonly BaseObject[] {
   const { imports, managedResources } = values.node.module;
   return imports.flatMap((block) => {

@@ -3,7 +3,10 @@ import { type LifecycleRule, type ResourceInstanceChange, ruleMatches } from "@l
 
 const localProviders = new Set(["archive", "cloudinit", "local", "null", "random", "terraform", "time", "tls"]);
 
-/** Whether the object exists only in a state, or is a file that the next apply writes again. */
+/**
+ * Whether the object belongs to a provider without a remote service, such as `random` or `local`. It then exists only
+ * in the state, or is a file that the next apply writes again.
+ */
 export function isLocal({ provider }: ResourceInstanceChange): boolean {
   return isLocalProvider(provider.provider);
 }

@@ -1,4 +1,5 @@
-// A stage imports only what exists in a state alone, because destroying it would delete an object that it has not created.
+// A stage (an on-demand copy of an environment) must not import remote objects, because destroying the stage would then
+// delete objects that it did not create. It may import objects that exist only in the state, such as random values.
 import {
   type AbsResourceInstance,
   configResourceOf,
@@ -26,7 +27,10 @@ import { importedIds, isIdOf } from "./import-blocks.js";
 
 const summary = "A stage cannot import";
 
-/** The errors for a plan's imports, and for its deletions of what an earlier release has let the stage import. */
+/**
+ * An error for each import in a stage's plan, and one for deleting objects that an earlier landform release allowed the
+ * stage to import.
+ */
 export function importErrors(plan: Plan, context: OperationContext): readonly Diagnostic[] {
   const { stage, config } = context;
   if (stage === undefined) return [];
@@ -37,14 +41,18 @@ export function importErrors(plan: Plan, context: OperationContext): readonly Di
     const blocks = config.module.imports.filter((block) => formatConfigResource(block.target) === target);
     const active = blocks.filter((block) => importedIds(block, stage.values).length > 0);
     const shown = active.length > 0 ? active : blocks;
-    // A saved plan or a module can have an import without a block in the root module.
+    // Report the import even if the root module has no `import` block for it, as when it comes from a saved plan or a
+    // child module.
     return (shown.length > 0 ? shown : [undefined]).map((block) => blockError(block, target, changes.length, stage));
   });
   const deletions = deletionsOfImported(plan, stage);
   return deletions.length > 0 ? [...errors, deletionError(deletions, stage, context)] : errors;
 }
 
-/** The error for the `import` command. */
+/**
+ * The error that stops the `import` command from importing a remote object into a stage. Empty outside stages, or if
+ * the import is allowed.
+ */
 export function importCommandErrors(
   address: AbsResourceInstance,
   rules: readonly LifecycleRule[],
@@ -58,7 +66,10 @@ export function importCommandErrors(
   return [errorAt(undefined, summary, `${problem}\n\n${ownObjectAdvice(formatConfigResource(target), stage)}`)];
 }
 
-/** Make a plan that destroys a stage forget the objects that it has imported. Returns a warning that names them. */
+/**
+ * Change a stage's destroy plan so that imported objects are only removed from the state, and not deleted. Returns a
+ * warning that names them.
+ */
 export function forgetImported(plan: Plan, { stage }: OperationContext): readonly Diagnostic[] {
   const imported = new Set(stage && plan.mode === "destroy" ? deletionsOfImported(plan, stage) : []);
   if (imported.size === 0) return [];
@@ -66,13 +77,16 @@ export function forgetImported(plan: Plan, { stage }: OperationContext): readonl
     (planned): ResourceInstanceChange =>
       imported.has(planned) ? { ...planned, change: { ...planned.change, action: "forget" } } : planned,
   );
-  // A copy of the plan would compute its `relevantAttributes`.
+  // Change the plan in place. Copying it would evaluate its lazy `relevantAttributes`.
   Object.assign(plan, { changes });
   const detail = `An import block names these objects, so the stage only removes them from its state: ${namesOf([...imported])}.`;
   return [warningAt(undefined, "Imported objects are not destroyed", detail)];
 }
 
-/** A state does not record how it got an object. One counts as imported if an `import` block of the stage has its ID. */
+/**
+ * The changes that would delete an object which the stage has imported. The state does not record how an object got
+ * there, so an object counts as imported if one of the stage's `import` blocks has its ID.
+ */
 function deletionsOfImported({ changes, lifecycleRules }: Plan, { values }: Stage): readonly ResourceInstanceChange[] {
   const blocks = Map.groupBy(values.node.module.imports, ({ target }) => formatConfigResource(target));
   if (blocks.size === 0) return [];

@@ -1,4 +1,5 @@
-// A stage may not create an object with the ID of one of its base, or change or destroy one that both states hold.
+// A stage, such as `pr-12`, is an on-demand copy of a base environment, such as `dev`. It must not create an object
+// with the ID of one in its base, or change or destroy an object that both states have.
 import { formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
 import { providerBlock } from "@landform/config";
 import type { Value } from "@landform/cty";
@@ -18,7 +19,10 @@ import { importErrors } from "./guard-imports.js";
 import { emptyRemoteStateWarnings } from "./remote-state-advice.js";
 import { type Overlap, overlapErrors } from "./report-overlaps.js";
 
-/** The findings about a stage's plan, such as a change that would reach an object of a base. */
+/**
+ * The errors and warnings about the plan of a stage (an on-demand copy of an environment), such as a change that would
+ * affect an object of the copied environment. Empty outside stages.
+ */
 export function stageProblems(
   plan: Plan,
   { context, schemas, providers }: Pick<RunInput, "context" | "schemas" | "providers">,
@@ -33,8 +37,9 @@ export function stageProblems(
 }
 
 /**
- * Check each provider's changes again before it is configured, because the base may have changed since the plan. Then check
- * each change with its final values.
+ * Add checks to a stage's apply that keep it from touching the objects of the environments that it copies. Each
+ * provider's changes are checked again before the provider is configured, because those environments may have changed
+ * since the plan. Each change is then checked once more with its final values.
  */
 export function withStageGuard(context: OperationContext, plan: Plan, schemas: SchemaSource): OperationContext {
   return (context.stage?.bases ?? []).reduceRight((inner, base) => withGuardOf(base, inner, plan, schemas), context);
@@ -51,7 +56,8 @@ function withGuardOf(given: StageBase, context: OperationContext, plan: Plan, sc
   const overlapsAt = (step: GuardedStep, value: Value): readonly Overlap[] => {
     if (step.kind === "provider") {
       const name = formatAbsProviderConfig(step.address);
-      // A change does not say which instance of a provider with `for_each` makes it.
+      // Do not record the settings of a provider with `for_each`, because a planned change does not say which of its
+      // instances applies it.
       if (providerBlock(context.config, step.address)?.forEach === undefined) settings.set(name, value);
       const own = changes.filter(({ provider }) => formatAbsProviderConfig(provider) === name);
       return findOverlaps(own, base);
@@ -69,7 +75,10 @@ function withGuardOf(given: StageBase, context: OperationContext, plan: Plan, sc
   return { ...context, guard };
 }
 
-/** An import is refused by itself. */
+/**
+ * The changes that could harm an object of the base environment. Imports are left out, because `importErrors` reports
+ * them.
+ */
 function guardedChanges({ changes, lifecycleRules }: Plan): readonly ResourceInstanceChange[] {
   return changes.filter((planned) => {
     const { address, change } = planned;
@@ -95,12 +104,16 @@ function touchesOldObject({ address, change: { action, before } }: ResourceInsta
 function takenName(planned: ResourceInstanceChange, base: BaseObjects, isFinal: boolean): readonly Overlap[] {
   const other = base.namedBy(planned, planned.change.after, isFinal);
   if (other === undefined || isHarmlessCopy(planned, other)) return [];
-  // An object that has this name already, and yet another ID, is in another account.
+  // If the stage's object already has this name and yet is not the base's object, it must be in another account, so
+  // there is no conflict.
   const isElsewhere = base.namedBy(planned, planned.change.before, true) === other && !base.heldBy(planned);
   return isElsewhere ? [] : [{ kind: "named", planned, other }];
 }
 
-/** Whether the stage only repeats a setting that it never takes back, such as an enabled API. */
+/**
+ * Whether the stage only applies the same setting as its base environment, and would leave it in place when destroyed.
+ * Enabling a cloud API is an example.
+ */
 function isHarmlessCopy({ address: { resource }, change }: ResourceInstanceChange, other: BaseObject): boolean {
   const { evidence } = proofOfData(resource.type, dataOfValue(change.after), undefined);
   const { attributes } = evidence;

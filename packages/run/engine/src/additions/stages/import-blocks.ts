@@ -1,11 +1,12 @@
-// What `import` blocks say before a plan. A plan itself ignores a block whose target is in the state.
+// Reads IDs from `import` blocks without a plan. A plan cannot supply them, because it ignores an `import` block whose
+// target is already in the state.
 import { elementsOf, type ModuleValues } from "@landform/analysis";
 import type { ImportConfig } from "@landform/config";
 import { objectValue } from "@landform/cty";
 import { type Fields, plainData } from "../common/fields.js";
 import { delimited } from "../common/object-names.js";
 
-/** The IDs, or the parts of the identities, that a block imports. Unknown ones are left out. */
+/** The IDs that an `import` block imports, or the values in its `identity` argument. Unknown values are left out. */
 export function importedIds({ forEach, id, identity }: ImportConfig, values: ModuleValues): readonly string[] {
   const expression = id ?? identity;
   if (expression === undefined) return [];
@@ -21,7 +22,10 @@ function textsIn(data: unknown): readonly string[] {
 
 const identifyingAttributes = ["id", "arn", "name", "metadata.name"];
 
-/** Whether an ID for an import is made of the object's own ID or name, as `shop/web` is for the release `web`. */
+/**
+ * Whether an import ID refers to `object`, because it contains the object's ID, ARN or name. For example, `shop/web`
+ * refers to the Helm release `web`.
+ */
 export function isIdOf(importId: string, object: Fields): boolean {
   return identifyingAttributes.some((name) => {
     const text = object.get(name);
@@ -33,7 +37,10 @@ const plainName = /^([\w.-]+)$/;
 const arnWithoutParent = /^arn:(?:[^:]*:){4}(?:[\w-]+[:/])?([\w.-]+)$/;
 const queueUrl = /^https?:\/\/[^/]+\/\d{12}\/([\w.-]+)$/;
 
-/** The name in an ID for an import. Undefined if the ID has further parts, such as a namespace. */
+/**
+ * The object's name in an import ID that is a plain name, an ARN or a queue URL. Undefined if the ID has further parts,
+ * such as a namespace.
+ */
 export function soleNameIn(importId: string): string | undefined {
   return (plainName.exec(importId) ?? arnWithoutParent.exec(importId) ?? queueUrl.exec(importId))?.[1];
 }

@@ -7,11 +7,16 @@ import type { SchemaSource } from "../../providers/schemas.js";
 import { type Data, dataOfValue, type Fields } from "../common/fields.js";
 import { endpointSetting } from "../shared-objects/provider-facts.js";
 
-/** Tags, tokens and the names of sessions often differ between two users of one account, so they do not count. */
+/**
+ * Matches the provider settings that select an account, region or cluster. Tags, tokens and session names are left out,
+ * because they often differ between two people who use the same account.
+ */
 const placeSetting =
   /^(?:(?:account|project|subscription|tenant|organization)(?:_id|_name)?|allowed_account_ids|role_arn|profile|owner|region|namespace|database|port|config_(?:paths?|context(?:_cluster)?))$/;
 
-/** What the block of a provider evaluates to. Undefined if there is no block. */
+/**
+ * Evaluate the settings in the `provider` block at `address`. Returns undefined if the configuration has no such block.
+ */
 export function settingsIn(root: ModuleValues, address: AbsProviderConfig, schemas: SchemaSource): Data | undefined {
   let values: ModuleValues | undefined = root;
   for (const name of address.module) {
@@ -24,12 +29,14 @@ export function settingsIn(root: ModuleValues, address: AbsProviderConfig, schem
 }
 
 /**
- * Whether a stage's provider, with the settings `own`, reaches an object that was made with the settings `base`. An
- * unknown value is undefined. An ARN has the object's real region, or none if the service is global.
+ * Whether a stage's provider, with the settings `own`, can reach an object that the base environment created with the
+ * settings `base`. Unknown settings are `undefined`. If the object has an ARN, the region in the ARN counts instead of
+ * the one in `base`; a global service has none.
  */
 export function reachesObject(own: Data, base: Data | undefined, object: Fields): boolean {
   const region = object.get("region") ?? object.get("arn")?.split(":")[3];
-  // An argument of that name overrides the provider's, and is part of the scope.
+  // Compare the provider's region only with a region from the ARN. If the object has its own `region` argument, that
+  // overrides the provider's and is compared elsewhere.
   if (region && !object.get("region") && typeof own.region === "string" && own.region !== region) return false;
   return base === undefined || !differ(own, region === undefined ? base : { ...base, region: own.region }, "");
 }
@@ -39,7 +46,8 @@ function differ(own: unknown, base: unknown, name: string): boolean {
     if (typeof own !== "object" || own === null || /tags|labels/.test(name)) return false;
     return Object.entries(own).some(([key, value]) => differ(value, memberOf(base, key), key));
   }
-  // The stage has its own copy of whatever gives this value: another server, but seldom another region or account.
+  // The base's value is unknown because it comes from a resource, of which the stage has its own copy. That copy is
+  // another server, but seldom in another region or account.
   if (base === undefined) return own !== null && endpointSetting.test(name);
   return placeText(own) !== placeText(base);
 }
@@ -49,7 +57,10 @@ function memberOf(data: unknown, key: string): unknown {
   return data !== null && key in data ? Reflect.get(data, key) : null;
 }
 
-/** Two roles of one account reach the same objects. */
+/**
+ * A setting as a string for comparison. A role's ARN becomes its account, because all roles of an account reach the
+ * same objects.
+ */
 function placeText(setting: unknown): string | undefined {
   return typeof setting === "string" && setting.startsWith("arn:") ? setting.split(":")[4] : JSON.stringify(setting);
 }

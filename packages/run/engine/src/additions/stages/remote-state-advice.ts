@@ -9,7 +9,10 @@ import { blockNameOf } from "../common/changed-blocks.js";
 import { isEmpty, parseObject, plainData } from "../common/fields.js";
 import { conditionFor } from "./advice.js";
 
-/** If a stage's plan has failed, name each remote state that has no outputs in the stage's workspace. */
+/**
+ * If the plan of a stage (an on-demand copy of an environment) has failed, warn of each `terraform_remote_state` that
+ * reads the stage's workspace and finds no outputs there. That is a likely cause of the failure.
+ */
 export function emptyRemoteStateWarnings(plan: Plan, { stage, config }: OperationContext): readonly Diagnostic[] {
   if (stage === undefined || !plan.errored || stage.workspacePrefixes.length === 0) return [];
   const { name, workspace, values, copiedWorkspace } = stage;
@@ -31,7 +34,7 @@ export function emptyRemoteStateWarnings(plan: Plan, { stage, config }: Operatio
 function hasOutputs(block: ResourceConfig, { resources }: State): boolean {
   const instances = resources.get(formatAbsResource({ module: [], resource: block }))?.instances.values() ?? [];
   return [...instances].some(({ current }) => {
-    // A state stores an attribute of any type as its `value` and its `type`.
+    // `outputs` has a dynamic type, so the state stores it as an object with `value` and `type`.
     const { outputs } = parseObject(current?.attributesJson);
     return typeof outputs === "object" && outputs !== null && "value" in outputs && !isEmpty(outputs.value);
   });

@@ -1,4 +1,5 @@
-// No message shows a name or an ID, because it may be a secret.
+// The errors for a stage that would use an object of its base environment. They show addresses, but never an object's
+// name or ID, which may be a secret.
 import { formatAbsResourceInstance, moduleOf } from "@landform/addrs";
 import { moduleAt } from "@landform/config";
 import { attributeStep } from "@landform/cty";
@@ -12,7 +13,10 @@ import { blockNameOf } from "../common/changed-blocks.js";
 import { conditionFor, forgetCommand } from "./advice.js";
 import type { BaseObject } from "./base-objects.js";
 
-/** A change of a stage that reaches `other`, because it takes its name or holds it already. */
+/**
+ * A change in a stage that would affect `other`, an object of its base environment. It is `named` if the change takes
+ * the name of `other`, and `held` if the stage's state already has that same object.
+ */
 export interface Overlap {
   readonly kind: "named" | "held";
   readonly planned: ResourceInstanceChange;
@@ -24,7 +28,10 @@ interface Pair {
   readonly baseName: string;
 }
 
-/** One error for each block, except that all held objects share one error and one command. */
+/**
+ * One error for each block that takes a name from the base environment. All objects that are in both states share one
+ * error, with one `state rm` command.
+ */
 export function overlapErrors(
   overlaps: readonly Overlap[],
   { stage, baseName }: Pair,
