@@ -1,5 +1,3 @@
-import pRetry from "p-retry";
-
 export interface RetryOptions<T> {
   /** How many attempts may follow the first. */
   readonly retries: number;
@@ -11,30 +9,16 @@ export interface RetryOptions<T> {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** p-retry repeats what throws, but our failures are values. */
-const temporaryFailure = new Error("temporary failure");
-
 /** Repeat `attempt` while its outcome is temporary, and return the last outcome. An exception is never retried. */
 export async function retry<T>(
   attempt: (attempts: number) => Promise<T>,
   { retries, isTemporary, wait, signal }: RetryOptions<T>,
 ): Promise<T> {
-  let last = attempt(1);
-  const run = async (attempts: number): Promise<void> => {
-    if (attempts > 1) last = attempt(attempts);
-    if (await last.then(isTemporary, () => false)) throw temporaryFailure;
-  };
-  await pRetry(run, {
-    retries: Math.max(Math.floor(retries), 0),
-    // The library's own waits cannot follow `Retry-After`.
-    minTimeout: 0,
-    async shouldRetry({ error, attemptNumber }) {
-      if (error !== temporaryFailure) return false;
-      await wait?.(await last, attemptNumber);
-      return signal?.aborted !== true;
-    },
-  }).catch((error: unknown) => {
-    if (error !== temporaryFailure) throw error;
-  });
-  return last;
+  for (let attempts = 1; ; attempts++) {
+    const outcome = await attempt(attempts);
+    const mayRetry = isTemporary(outcome) && attempts <= retries;
+    if (!mayRetry) return outcome;
+    await wait?.(outcome, attempts);
+    if (signal?.aborted) return outcome;
+  }
 }
