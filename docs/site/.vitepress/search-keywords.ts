@@ -38,7 +38,7 @@ export const keywords: Readonly<Record<string, string>> = {
   "guides/remote-state":
     "remote state backend store share team collaborate move migrate copy another bucket storage local s3 reconfigure",
   "guides/recovery":
-    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent",
+    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent force corrupt damaged restore who history",
   "guides/locks": "freeze thaw stop pause block all applies incident maintenance window who holds",
   "guides/encryption": "encrypt state at rest secrets plaintext secure protect sensitive data kms",
   "guides/previews": "preview review app temporary stage on demand cleanup sweep",
