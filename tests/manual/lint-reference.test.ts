@@ -8,22 +8,22 @@ const marker = "<!-- The rest is generated from the rules by `npm run docs:lint`
 
 it("docs/reference/lint-rules.md has the current rules (`npm run docs:lint` updates it)", async () => {
   const [introduction = ""] = read(page).split(marker);
-  const rows = rules.map(
-    ({ id, summary, isDefault }) =>
-      `| [\`${id}\`](#${id.replace(":", "")}) | ${summary} | ${isDefault ? "On" : "Off"} |`,
-  );
-  const overview = ["| Rule | Finding | Default |", "|---|---|---|", ...rows].join("\n");
-  const text = `${introduction}${[marker, overview, ...rules.map(entry)].join("\n\n")}\n`;
+  const text = `${introduction}${[marker, ...rules.map(entry)].join("\n\n")}\n`;
   await expect(text).toMatchFileSnapshot(path.join(repository, page));
 });
 
-function entry({ id, description, example, options = {} }: Rule): string {
-  const files = typeof example === "string" ? [["", example] as const] : Object.entries(example);
-  const blocks = files.map(([name, text]) => {
-    if (name.endsWith(".json")) return `\`\`\`json\n${text.trim()}\n\`\`\``;
-    return `\`\`\`hcl\n${name === "" ? "" : `# ${name}\n`}${text.trim()}\n\`\`\``;
-  });
-  const rows = Object.entries(options).map(([names, text]) => `| ${names.replace(/\w+/g, "`$&`")} | ${text} |`);
-  const table = rows.length === 0 ? [] : [["| Option | Meaning |", "|---|---|", ...rows].join("\n")];
-  return [`### ${id}`, description, ...blocks, ...table].join("\n\n");
+function entry({ id, summary, description, isDefault, example, options = {} }: Rule): string {
+  const explanation = `**${summary}**${isDefault ? "" : " (off by default)"}. ${description}`;
+  const items = Object.entries(options).map(([names, text]) => `- ${names.replace(/\w+/g, "`$&`")}: ${text}`);
+  // The rules of tflint and OpenTofu are simple enough without an example.
+  const blocks = id.startsWith("landform_") ? codeBlocksOf(example) : [];
+  return [`### ${id}`, explanation, ...blocks, items.join("\n")].filter(Boolean).join("\n\n");
+}
+
+function codeBlocksOf(example: Rule["example"]): string[] {
+  const files =
+    typeof example === "string"
+      ? [example]
+      : Object.entries(example).map(([name, text]) => `# ${name}\n${text.trim()}`);
+  return files.map((text) => `\`\`\`hcl\n${text.trim()}\n\`\`\``);
 }
