@@ -22,7 +22,7 @@ const leadingImports = /^(?:\s*(?:\/\/[^\n]*|\/\*.*?\*\/|import\s[^;]*;))*/s;
 /** A worker loads a bundle once, but must declare its tests again for each mutant. */
 function asFunction(testFile) {
   const [imports] = leadingImports.exec(testFile);
-  return `${imports} export async function declareTests() {${testFile.slice(imports.length)}}`;
+  return `${imports}\nexport async function declareTests() {${testFile.slice(imports.length)}}`;
 }
 
 const sources = {
