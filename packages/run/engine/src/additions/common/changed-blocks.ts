@@ -119,7 +119,7 @@ export class ChangedBlocks {
    * The blocks that `sources` read, directly or through a data source or an updated resource. For example, a data
    * source that looks up an object by name passes on the value of the block that supplies the name.
    */
-  behind(sources: readonly Sources[]): readonly ResourceVertex[] {
+  suppliersOf(sources: readonly Sources[]): readonly ResourceVertex[] {
     return [...new Set(blocksIn(this.withPassedOn(sources)))];
   }
 

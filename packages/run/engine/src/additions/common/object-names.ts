@@ -77,7 +77,7 @@ export function isIdMadeOf(object: Value, config: Value, schema: BlockSchema): b
 }
 
 /** The strings by which other objects may refer to `object`: its `id`, `arn`, `self_link` and `name`. */
-export function handlesOf(object: Value): readonly string[] {
+export function referenceTextsOf(object: Value): readonly string[] {
   return [...identifiers, "name"].flatMap((name) => attributeText(object, name) || []);
 }
 
@@ -85,7 +85,7 @@ export function handlesOf(object: Value): readonly string[] {
  * Whether the ID of `object` shows that the object is inside something called `name`. For example, the schema
  * `shop.sales` is inside `shop`.
  */
-export function isBelow(object: Value, name: string): boolean {
+export function hasParentInId(object: Value, name: string): boolean {
   return delimited(attributeText(object, "id") ?? "")
     .slice(0, -1)
     .includes(delimited(name));

@@ -17,7 +17,7 @@ export interface WaitingChildren {
  * its database. If `parent` were renamed in place, the next round would look for the dependent under the old name, miss
  * it, and then fail to create it because it exists.
  */
-export function strandsChildren(
+export function breaksDeferredDependents(
   parent: ResourceInstanceChange,
   values: Value,
   schema: BlockSchema,

@@ -78,11 +78,11 @@ export class BlockingObjects {
     const { before } = (this.#deletedPredecessor(change, wanted) ?? change).change;
     const found = wanted.flatMap((argument) => {
       const { path } = argument;
-      const holders = this.#holdersOf(change, argument);
-      const [first] = holders;
+      const withValue = this.#objectsWithValue(change, argument);
+      const [first] = withValue;
       const isName = first !== undefined && this.#namesOf(first).some((name) => pathsEqual(name.path, path));
       if (!isName && equalAt(path, before, values) === true) return [];
-      return holders.filter(
+      return withValue.filter(
         (old) => old.condition !== undefined && (isName ? this.#losesPlace(old, values) : mayChangeAt(path, old)),
       );
     });
@@ -163,23 +163,23 @@ export class BlockingObjects {
    */
   #deletedPredecessor(change: Change, wanted: readonly ArgumentText[]): Change | undefined {
     if (change.change.action !== "create") return undefined;
-    const holders = wanted.map((argument) => this.#holdersOf(change, argument));
-    return holders.flatMap((each) => (each.length === 1 ? each : [])).find((only) => only.change.action === "delete");
+    const withValue = wanted.map((argument) => this.#objectsWithValue(change, argument));
+    return withValue.flatMap((each) => (each.length === 1 ? each : [])).find((only) => only.change.action === "delete");
   }
 
   /** The objects that currently have the value `argument`, among the changing objects of the same type as `change`. */
-  #holdersOf(change: Change, argument: ArgumentText): readonly Change[] {
+  #objectsWithValue(change: Change, argument: ArgumentText): readonly Change[] {
     if (!this.#oldByType.has(typeOf(change))) return [];
     return this.#byValue(this.#blocks.changesOfType(change)).get(valueKey(argument)) ?? [];
   }
 
   readonly #byValue = memoize((changes: readonly Change[]): ReadonlyMap<string, readonly Change[]> => {
-    const holders = new Map<string, Change[]>();
+    const withValue = new Map<string, Change[]>();
     for (const each of changes) {
       const values = argumentScalars(each.change.before, this.#blocks.schemaOf(each));
-      for (const key of new Set(values.map(valueKey))) addToGroup(holders, key, each);
+      for (const key of new Set(values.map(valueKey))) addToGroup(withValue, key, each);
     }
-    return holders;
+    return withValue;
   });
 }
 

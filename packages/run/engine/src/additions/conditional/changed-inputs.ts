@@ -62,13 +62,14 @@ export class ChangedInputs {
       .filter((each) => isChangedIn(values, each))
       .flatMap((given) => {
         const holds = holdsText(given.text);
-        const carriers = carriersOf(given, before, kept.has(given.text));
+        const containingAttributes = attributesContaining(given, before, kept.has(given.text));
         const hasOwnSource = (old: Change): boolean => {
           const sibling = this.#blocks.counterpartOf(old, blockNameOf(update)) ?? update;
           return sibling !== update && equalAt(given.path, sibling.change.before, before) === true;
         };
         return readers.filter(
-          ({ old, text, sources }) => holds(text) && readsAny(sources, block, carriers) && !hasOwnSource(old),
+          ({ old, text, sources }) =>
+            holds(text) && readsAny(sources, block, containingAttributes) && !hasOwnSource(old),
         );
       })
       .map(({ old }) => old);
@@ -90,7 +91,7 @@ function holdsText(part: string): (text: string) => boolean {
  *
  * If an unchanged argument has the same text (`isAmbiguous`), only a reference to the changed argument counts.
  */
-function carriersOf(
+function attributesContaining(
   { path, text }: ArgumentText,
   object: Value,
   isAmbiguous: boolean,

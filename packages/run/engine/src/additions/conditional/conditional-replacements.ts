@@ -6,7 +6,7 @@ import type { PlanRun } from "../../walk/plan/plan-run.js";
 import { ResourcePlaces } from "../../walk/plan/resource-places.js";
 import type { AddedNotes } from "../common/added-notes.js";
 import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
-import { strandsChildren } from "../common/waiting-children.js";
+import { breaksDeferredDependents } from "../common/waiting-children.js";
 import { mayProveNeedless } from "../rounds/round.js";
 import { BlockingObjects } from "./blocking-objects.js";
 import { hasSideEffects, isForcedByArguments, mayStayEqual } from "./forcing-values.js";
@@ -128,7 +128,7 @@ function neededByLaterRounds(
     const block = blocks.blockOf(change);
     return (
       (block && sources.has(block)) ||
-      strandsChildren(change, change.change.after, blocks.schemaOf(change), { deferred, state })
+      breaksDeferredDependents(change, change.change.after, blocks.schemaOf(change), { deferred, state })
     );
   });
 }

@@ -6,9 +6,9 @@ import { objectBefore } from "../../graph/ordering/object-before.js";
 import { type ApplyVertex, isConfigVertex, type ResourceVertex, type Vertex } from "../../graph/vertex.js";
 import { indexState } from "../../state-index.js";
 import { blockNameOf, blocksIn, ChangedBlocks } from "../common/changed-blocks.js";
-import { handlesOf, isBelow } from "../common/object-names.js";
+import { hasParentInId, referenceTextsOf } from "../common/object-names.js";
 import type { Sources } from "../common/value-sources.js";
-import { strandsChildren, type WaitingChildren } from "../common/waiting-children.js";
+import { breaksDeferredDependents, type WaitingChildren } from "../common/waiting-children.js";
 import { BlockingObjects } from "./blocking-objects.js";
 import { LinkedReplacements } from "./linked-replacements.js";
 import type { InPlacePlan } from "./plan-in-place.js";
@@ -82,7 +82,7 @@ export class Decisions {
       .dependenciesOf(change)
       .flatMap((block) => blocks.changesOf(block))
       .filter((parent) => this.links.certain.has(parent))
-      .some((parent) => handlesOf(parent.change.after).some((name) => isBelow(object, name)));
+      .some((parent) => referenceTextsOf(parent.change.after).some((name) => hasParentInId(object, name)));
   }
 
   /**
@@ -92,7 +92,7 @@ export class Decisions {
   isHarmfulRename(change: Change, values: Value): boolean {
     return (
       this.blockingObjects.exchangesName(change, values) ||
-      strandsChildren(change, values, this.#blocks.schemaOf(change), this.#waiting)
+      breaksDeferredDependents(change, values, this.#blocks.schemaOf(change), this.#waiting)
     );
   }
 

@@ -20,14 +20,14 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
   const block = blocks.blockOf(planned);
   if (block === undefined) return [];
   if (mayCollideWithItself(planned, blocks)) return blocksInNameOf(planned, blocks);
-  const forcing = blocks.behind([...blocks.forcingSourcesOf(planned), ...blocks.elementSourcesOf(planned)]);
+  const forcing = blocks.suppliersOf([...blocks.forcingSourcesOf(planned), ...blocks.elementSourcesOf(planned)]);
   if (hasSideEffects(block) && isForcedByArguments(planned) && mayStayEqual(planned, blocks)) return forcing;
   if (hasSideEffects(block) && planned.reason === "replace_by_triggers") {
     const triggers = blocks.sources.ofExpressions(block.module, block.config.lifecycle.replaceTriggeredBy);
-    return [...forcing, ...blocks.behind([triggers])];
+    return [...forcing, ...blocks.suppliersOf([triggers])];
   }
   const hasName = namesOf(planned.change.before, blocks.schemaOf(planned)).length > 0;
-  const naming = hasName ? blocks.behind(nameSourcesOf(planned, blocks)) : forcing;
+  const naming = hasName ? blocks.suppliersOf(nameSourcesOf(planned, blocks)) : forcing;
   return forcing.filter((source) => {
     const [change] = blocks.changesOf(formatConfigResource(source.address));
     return naming.includes(source) && change !== undefined && blocks.schemaOf(change).attributes.has("keepers");
@@ -40,8 +40,8 @@ export function blocksNeededBy(planned: ResourceInstanceChange, blocks: ChangedB
  */
 export function blocksInNameOf(planned: ResourceInstanceChange, blocks: ChangedBlocks): readonly ResourceVertex[] {
   const isCompared = planned.change.action !== "create" && planned.reason !== "replace_because_tainted";
-  if (!isCompared) return blocks.behind(blocks.allSourcesOf(planned));
-  return blocks.behind([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)]);
+  if (!isCompared) return blocks.suppliersOf(blocks.allSourcesOf(planned));
+  return blocks.suppliersOf([...blocks.forcingSourcesOf(planned), ...nameSourcesOf(planned, blocks)]);
 }
 
 /**
@@ -53,7 +53,7 @@ export function blocksInUnknownName(planned: ResourceInstanceChange, blocks: Cha
   const isUnknown = namesOf(before, blocks.schemaOf(planned)).some(
     ({ path }) => valueAt(after, path)?.kind === "unknown",
   );
-  return isUnknown ? blocks.behind(nameSourcesOf(planned, blocks)) : [];
+  return isUnknown ? blocks.suppliersOf(nameSourcesOf(planned, blocks)) : [];
 }
 
 /**

@@ -44,8 +44,8 @@ export async function sparedByOutputs(
     return action === undefined || isReplace(action);
   };
   const certain = links.makeCertain(conditional.filter(isReplaced));
-  const spared = conditional.filter((change) => certain.has(change) && !isReplaced(change));
-  return spared.length === 0 ? [] : [needlessReplacements(spared.map(addressOf))];
+  const needless = conditional.filter((change) => certain.has(change) && !isReplaced(change));
+  return needless.length === 0 ? [] : [needlessReplacements(needless.map(addressOf))];
 }
 
 const addressOf = ({ address }: ResourceInstanceChange): string => formatAbsResourceInstance(address);

@@ -56,14 +56,14 @@ async function planTrialChange(vertex: ApplyVertex, trial: TrialPlan): Promise<v
   const { run, decisions, needed, changing } = trial;
   const { change, resource } = vertex;
   const instance = declaredInstance(vertex, run, new DiagnosticList())?.instance;
-  const foreseen = await instance?.block.limiter.run(() => foresee(vertex, instance, trial));
-  if (foreseen === undefined && decisions.isOpen(change) && !mayStillExist(change, run)) needed.push(change);
+  const predicted = await instance?.block.limiter.run(() => predict(vertex, instance, trial));
+  if (predicted === undefined && decisions.isOpen(change) && !mayStillExist(change, run)) needed.push(change);
   const others = changing.get(resource) ?? [];
   changing.set(
     resource,
-    foreseen === undefined || others === "all" ? "all" : new Set([...others, ...foreseen.changed]),
+    predicted === undefined || others === "all" ? "all" : new Set([...others, ...predicted.changed]),
   );
-  const value = foreseen?.value ?? change.change.after;
+  const value = predicted?.value ?? change.change.after;
   const live = run.modules.at(change.address.module)?.resource(resource.localName);
   live?.setInstance(change.address.key, instance === undefined ? value : referencedValue(value, instance.block));
 }
@@ -76,7 +76,7 @@ function mayStillExist({ condition, address }: ResourceInstanceChange, { working
   return condition === "objectIsGone" && working.getObject(address) !== undefined;
 }
 
-interface Foreseen {
+interface Prediction {
   readonly value: Value;
   readonly changed: readonly string[];
 }
@@ -85,17 +85,17 @@ interface Foreseen {
  * Predict the value of an instance if its object is kept or updated in place. Returns undefined if the change has to be
  * made as planned, or if that cannot be determined yet.
  */
-async function foresee(
+async function predict(
   vertex: ApplyVertex,
   instance: ConfiguredInstance,
   trial: TrialPlan,
-): Promise<Foreseen | undefined> {
+): Promise<Prediction | undefined> {
   const { run, decisions } = trial;
   const { change } = vertex;
   const { action, after } = change.change;
   if (action === "no-op") return { value: after, changed: [] };
   if (run.isStopping()) return undefined;
-  if (action === "read") return foreseeRead(change, instance, trial);
+  if (action === "read") return predictRead(change, instance, trial);
   const ignored = new DiagnosticList();
   const stored = decisions.isOpen(change) ? run.working.getObject(change.address) : undefined;
   const object = stored && (await readStored(instance, stored, ignored));
@@ -113,11 +113,11 @@ async function foresee(
  * Predict the result of a data source by reading it now. The read sees objects before their pending updates, so the
  * attributes that those updates may change are set to unknown.
  */
-async function foreseeRead(
+async function predictRead(
   change: ResourceInstanceChange,
   instance: ConfiguredInstance,
   { decisions, changing }: TrialPlan,
-): Promise<Foreseen | undefined> {
+): Promise<Prediction | undefined> {
   const outdated = decisions.blocksReadBy(change).flatMap((block) => changing.get(block) ?? []);
   if (!outdated.every((names) => names !== "all")) return undefined;
   const silent = { ...instance, block: { ...instance.block, emit: () => {} } };

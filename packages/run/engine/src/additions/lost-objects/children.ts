@@ -5,7 +5,7 @@ import type { ResourceInstanceChange } from "@landform/plan";
 import type { ConfigVertex, ProviderVertex, ResourceVertex } from "../../graph/vertex.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
 import { blockNameOf, ChangedBlocks } from "../common/changed-blocks.js";
-import { argumentTexts, handlesOf, namesOf } from "../common/object-names.js";
+import { argumentTexts, namesOf, referenceTextsOf } from "../common/object-names.js";
 
 type Change = ResourceInstanceChange;
 
@@ -76,7 +76,7 @@ export class Children {
     const names = namesOf(object, schema);
     // If no argument is recognized as the parent's name, treat every string argument as a possible name.
     const texts = names.length > 0 ? names : argumentTexts(object, schema);
-    return new Set([...handlesOf(object), ...texts.map(({ text }) => text)]);
+    return new Set([...referenceTextsOf(object), ...texts.map(({ text }) => text)]);
   }
 
   /**
@@ -91,13 +91,15 @@ export class Children {
   #blocksReadBy(child: Change): readonly string[] {
     const provider = this.providerOf(child);
     const read = [
-      ...this.blocks.behind(this.blocks.allSourcesOf(child)),
+      ...this.blocks.suppliersOf(this.blocks.allSourcesOf(child)),
       ...(provider ? this.#inSettingsOf(provider) : []),
     ];
     return read.map(({ address }) => formatConfigResource(address));
   }
 
   readonly #inSettingsOf = memoize(({ module, config }: ProviderVertex): readonly ResourceVertex[] =>
-    config ? this.blocks.behind([this.blocks.sources.ofExpressions(module, [...expressionsInBody(config.body)])]) : [],
+    config
+      ? this.blocks.suppliersOf([this.blocks.sources.ofExpressions(module, [...expressionsInBody(config.body)])])
+      : [],
   );
 }

@@ -9,7 +9,7 @@ import { deferRelated } from "./defer-related.js";
 import { maySplitEphemeral, splitEphemerals } from "./ephemeral-uses.js";
 import { heldDeletionErrors } from "./held-deletions.js";
 import { neededBlocks } from "./needed-blocks.js";
-import { acts, blockOf, type Round, roundOf } from "./round.js";
+import { blockOf, hasAction, type Round, roundOf } from "./round.js";
 import { passingNames } from "./urgent-replacements.js";
 
 /**
@@ -65,7 +65,7 @@ function waitsForOwnSettings({ run, blocks }: Round, needed: ReadonlySet<string>
  * again.
  */
 function repeatedSource({ run, blocks, inputsOf }: Round, needed: ReadonlySet<string>): string | undefined {
-  const changes = run.results.changes.filter((change) => acts(change) && needed.has(blockOf(change)));
+  const changes = run.results.changes.filter((change) => hasAction(change) && needed.has(blockOf(change)));
   const createsSomething = changes.some(({ change }) => change.action === "create");
   const repeated = changes.map(blockOf).find((name) => {
     const block = blocks.get(name);

@@ -11,7 +11,15 @@ import { deferUnverifiable } from "../../walk/plan/defer-unverifiable.js";
 import { typeOf } from "../common/changed-blocks.js";
 import { EphemeralUsers } from "./ephemeral-users.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
-import { acts, blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject, waitingObjects } from "./round.js";
+import {
+  blockOf,
+  dependenciesOf,
+  hasAction,
+  mayProveNeedless,
+  type Round,
+  storedObject,
+  waitingObjects,
+} from "./round.js";
 
 /** What the changes that are deferred so far depend on or share with others. */
 interface Waiting {
@@ -32,13 +40,15 @@ export function deferRelated(round: Round, needed: ReadonlySet<string>): Readonl
   // An existing object that changes in this round may free its name. Other objects of its type might take that name, so
   // they wait for the next round.
   for (const change of results.changes.filter(mayJoinDeferred(round.run)))
-    if (acts(change) && needed.has(blockOf(change)) && storedObject(change, round)) waiting.types.add(typeOf(change));
+    if (hasAction(change) && needed.has(blockOf(change)) && storedObject(change, round))
+      waiting.types.add(typeOf(change));
   for (let seen = 0; seen < results.deferred.length;) {
     addWaiting(waiting, results.deferred.slice(seen), round);
     seen = results.deferred.length;
     const isRelated = mayJoinDeferred(round.run);
     results.deferChanges(
-      (change) => acts(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round, isRelated(change)),
+      (change) =>
+        hasAction(change) && !needed.has(blockOf(change)) && mustWait(change, waiting, round, isRelated(change)),
     );
     deferUnverifiable(round.graph, round.run);
     deferStackComponents(round.run, { isNeeded: (change) => needed.has(blockOf(change)) });

@@ -3,7 +3,7 @@ import { abridge, type Diagnostic } from "@landform/diagnostics";
 import { commandFor, shellWord } from "@landform/dialect";
 import { formatObject, isMove, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../../diagnostics.js";
-import { acts, blockOf, destructionOf, type Round } from "./round.js";
+import { blockOf, destructionOf, hasAction, type Round } from "./round.js";
 
 /**
  * An error if this round defers a deletion in a `needed` block while a data source waits for that block. The next round
@@ -43,7 +43,9 @@ function readersByAwaitedBlock(
   changes: readonly ResourceInstanceChange[],
   { blocks, run }: Round,
 ): ReadonlyMap<string, string> {
-  const waiting = new Set(changes.filter((each) => each.address.resource.mode === "data" && acts(each)).map(blockOf));
+  const waiting = new Set(
+    changes.filter((each) => each.address.resource.mode === "data" && hasAction(each)).map(blockOf),
+  );
   return new Map(
     [...waiting].flatMap((reader) => {
       const block = blocks.get(reader);

@@ -6,7 +6,7 @@ import { withChecksNeeded } from "../../graph/program-checks.js";
 import { isOfResource } from "../../graph/transforms/keep-selected.js";
 import { isEphemeral } from "../../graph/vertex.js";
 import { childrenOf, childrenOfRenamed } from "./old-children.js";
-import { acts, blockOf, dependenciesOf, destructionOf, mayProveNeedless, type Round } from "./round.js";
+import { blockOf, dependenciesOf, destructionOf, hasAction, mayProveNeedless, type Round } from "./round.js";
 import { unknownArguments } from "./unknown-arguments.js";
 import { urgentReplacements } from "./urgent-replacements.js";
 
@@ -51,7 +51,7 @@ function firstSources(sources: readonly string[], round: Round): readonly string
 
 function unknownSources(round: Round): readonly string[] {
   const { results, context } = round.run;
-  const changes = Map.groupBy(results.changes.filter(acts), blockOf);
+  const changes = Map.groupBy(results.changes.filter(hasAction), blockOf);
   const isUnknown = (block: string, attribute: string | undefined): boolean =>
     (changes.get(block) ?? []).some(
       ({ change: { after } }) =>

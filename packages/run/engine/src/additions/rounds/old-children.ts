@@ -3,7 +3,7 @@ import { asString, dynamicNull, type Value, walkValue, withoutMarksDeep } from "
 import type { ResourceInstanceChange } from "@landform/plan";
 import { resourceSchema } from "../../providers/schemas.js";
 import { valueAt } from "../../resource/value-at.js";
-import { delimited, handlesOf, isChangedIn, namesOf } from "../common/object-names.js";
+import { delimited, isChangedIn, namesOf, referenceTextsOf } from "../common/object-names.js";
 import { EphemeralUsers } from "./ephemeral-users.js";
 import { ephemeralsSentBy } from "./ephemeral-uses.js";
 import { blockOf, dependenciesOf, mayProveNeedless, type Round, storedObject } from "./round.js";
@@ -19,7 +19,7 @@ export function childrenOf(
   needed: ReadonlySet<string>,
   round: Round,
 ): readonly ResourceInstanceChange[] {
-  const handles = new Set(parents.flatMap(({ change }) => handlesOf(change.before)));
+  const handles = new Set(parents.flatMap(({ change }) => referenceTextsOf(change.before)));
   const holdsHandle = (change: ResourceInstanceChange): boolean =>
     forcingTexts(change).some((text) => handles.has(text));
   const { changes, deferred } = round.run.results;

@@ -46,7 +46,7 @@ export function blockOf({ address }: { readonly address: AbsResourceInstance }):
   return formatConfigResource(configResourceOf(address));
 }
 
-export const acts = ({ change }: ResourceInstanceChange): boolean => change.action !== "no-op";
+export const hasAction = ({ change }: ResourceInstanceChange): boolean => change.action !== "no-op";
 
 /** All blocks that the block `name` depends on in the configuration. */
 export function dependenciesOf(name: string, { blocks, run }: Round): readonly string[] {

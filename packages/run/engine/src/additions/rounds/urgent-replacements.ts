@@ -2,8 +2,8 @@ import type { ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import { resourceSchema } from "../../providers/schemas.js";
 import { typeOf } from "../common/changed-blocks.js";
-import { delimited, equalAt, handlesOf, namesOf } from "../common/object-names.js";
-import { strandsChildren } from "../common/waiting-children.js";
+import { delimited, equalAt, namesOf, referenceTextsOf } from "../common/object-names.js";
+import { breaksDeferredDependents } from "../common/waiting-children.js";
 import { forcingTexts } from "./old-children.js";
 import { blockOf, dependenciesOf, mayProveNeedless, type Round } from "./round.js";
 
@@ -37,7 +37,9 @@ export function urgentReplacements(sources: readonly string[], round: Round): re
     const schema = schemaOf(change, round);
     if (schema === undefined || !belowSources.has(blockOf(change))) return false;
     const isSuffix = schema.attributes.has("keepers") && belowPassing.has(blockOf(change));
-    return isSuffix || strandsChildren(change, change.change.after, schema, { deferred: results.deferred, state });
+    return (
+      isSuffix || breaksDeferredDependents(change, change.change.after, schema, { deferred: results.deferred, state })
+    );
   };
   return replacements.filter(isUrgent).map(blockOf);
 }
@@ -69,7 +71,7 @@ export function passingNames(round: Round): readonly Change[] {
  * survive the replacement of `parent`.
  */
 function isBoundTo(change: Change, parent: Change): boolean {
-  const handles = handlesOf(parent.change.before).map(delimited);
+  const handles = referenceTextsOf(parent.change.before).map(delimited);
   return forcingTexts(change).some((text) => handles.some((handle) => delimited(text).includes(handle)));
 }
 

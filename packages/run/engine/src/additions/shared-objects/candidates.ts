@@ -2,7 +2,7 @@ import type { Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { IdentitySchema } from "@landform/schema";
-import { changesOf, isPartial, isUntouched, type PlannedRoot } from "./holders.js";
+import { changesOf, isPartial, isUntouched, type PlannedRoot } from "./managed-objects.js";
 import { providerParts } from "./proof.js";
 
 /**

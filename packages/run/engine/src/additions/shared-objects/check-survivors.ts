@@ -33,8 +33,8 @@ export function withSuspectsRead(execute: Executor, run: ApplyRun): Executor {
  * once in an apply. Returns undefined if there are none.
  */
 function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Promise<unknown> | undefined {
-  const { doomed, unchanged } = suspectsOf(run);
-  const groups = (doomed.get(formatObject(change)) ?? [])
+  const { destroyedTraits, unchanged } = suspectsOf(run);
+  const groups = (destroyedTraits.get(formatObject(change)) ?? [])
     .map((trait) => unchanged.get(trait))
     .filter((group) => group !== undefined);
   return groups.length === 0 ? undefined : Promise.all(groups.map(earlierReads(run).readGroup));
@@ -47,9 +47,9 @@ function readBeforeDeletion(change: ResourceInstanceChange, run: ApplyRun): Prom
  */
 export async function checkSurvivors(run: ApplyRun, diags: DiagnosticSink): Promise<void> {
   if (run.destroyed.length === 0) return;
-  const { doomed } = suspectsOf(run);
+  const { destroyedTraits } = suspectsOf(run);
   const traits = run.destroyed.flatMap((cause) =>
-    (doomed.get(formatObject(cause.change)) ?? []).map((trait) => ({ trait, cause })),
+    (destroyedTraits.get(formatObject(cause.change)) ?? []).map((trait) => ({ trait, cause })),
   );
   const byTrait = Map.groupBy(traits, ({ trait }) => trait);
   const checks = allSuspects(run).flatMap((suspect) => {

@@ -1,15 +1,15 @@
 import { attributeStep } from "@landform/cty";
 import { writtenAt } from "../../evaluate/written-argument.js";
 import { type Fields, fieldsOfValue, metadataNameFields, uidField } from "../common/fields.js";
-import type { Holder } from "./holders.js";
+import type { ManagedObject } from "./managed-objects.js";
 import { providerParts } from "./proof.js";
 
 /**
  * Whether a delete-then-create replacement may create the same remote object again, under the same ID. That is so if
  * the ID comes from the block's arguments rather than from the service, and none of those arguments is known to change.
  */
-export function mayCreateAgain(holder: Holder): boolean {
-  const { planned, evidence, globalId, identity } = holder;
+export function mayCreateAgain(managed: ManagedObject): boolean {
+  const { planned, evidence, globalId, identity } = managed;
   if (planned?.change.action !== "delete-then-create") return false;
   const before = evidence.attributes;
   const after = fieldsOfValue(planned.change.after);
@@ -17,11 +17,11 @@ export function mayCreateAgain(holder: Holder): boolean {
   if (before.get(uidField)) return !metadataNameFields.some(changes);
   const isInName = (name: string): boolean => identity?.has(name) || hasSegment(globalId, before.get(name));
   const naming = [...before.keys()].filter(isInName);
-  return !naming.some(changes) && isNamedByArguments(holder, naming, after);
+  return !naming.some(changes) && isNamedByArguments(managed, naming, after);
 }
 
-function isNamedByArguments(holder: Holder, naming: readonly string[], after: Fields): boolean {
-  const { block, evidence, globalId, identity } = holder;
+function isNamedByArguments(managed: ManagedObject, naming: readonly string[], after: Fields): boolean {
+  const { block, evidence, globalId, identity } = managed;
   const isGiven = (name: string): boolean =>
     after.get(name) !== undefined ||
     (block !== undefined && writtenAt(block.body, [attributeStep(name)]) !== undefined);

@@ -3,7 +3,7 @@ import { ruleMatches } from "@landform/plan";
 import { findCandidates } from "./candidates.js";
 import { compareObjects } from "./compare-objects.js";
 import { mayCreateAgain } from "./creates-again.js";
-import { type Holder, keptHolders, type PlannedRoot, touchedHolders } from "./holders.js";
+import { keptObjects, type ManagedObject, type PlannedRoot, touchedObjects } from "./managed-objects.js";
 import { storedCandidateTest } from "./stored-candidates.js";
 
 /**
@@ -11,8 +11,8 @@ import { storedCandidateTest } from "./stored-candidates.js";
  * which also affects `other`.
  */
 export interface Collision {
-  readonly touched: Holder;
-  readonly other: Holder;
+  readonly touched: ManagedObject;
+  readonly other: ManagedObject;
   /**
    * What the plan means for `other`:
    *
@@ -33,19 +33,19 @@ export interface Collision {
 export function findCollisions(roots: readonly PlannedRoot[]): readonly Collision[] {
   const candidates = findCandidates(roots);
   if (candidates.size === 0) return [];
-  const touched = roots.flatMap((root) => [...touchedHolders(root, candidates)]);
+  const touched = roots.flatMap((root) => [...touchedObjects(root, candidates)]);
   if (touched.length === 0) return [];
-  const keys = new Set(touched.flatMap((holder) => holder.keys));
+  const keys = new Set(touched.flatMap((managed) => managed.keys));
   const isWanted = storedCandidateTest(touched);
-  const staying = new Map<string, Holder[]>();
-  const add = (holder: Holder): void => {
-    for (const key of holder.keys) if (keys.has(key)) addToGroup(staying, key, holder);
+  const staying = new Map<string, ManagedObject[]>();
+  const add = (managed: ManagedObject): void => {
+    for (const key of managed.keys) if (keys.has(key)) addToGroup(staying, key, managed);
   };
-  for (const root of roots) for (const holder of keptHolders(root, candidates, isWanted)) add(holder);
-  for (const holder of touched) if (holder.fate !== "destroyed") add(holder);
-  return touched.flatMap((holder) => {
-    const groups = holder.keys.map((key) => staying.get(key) ?? []);
-    return findCollision(holder, groups, roots.length > 1) ?? [];
+  for (const root of roots) for (const managed of keptObjects(root, candidates, isWanted)) add(managed);
+  for (const managed of touched) if (managed.fate !== "destroyed") add(managed);
+  return touched.flatMap((managed) => {
+    const groups = managed.keys.map((key) => staying.get(key) ?? []);
+    return findCollision(managed, groups, roots.length > 1) ?? [];
   });
 }
 
@@ -54,11 +54,11 @@ export function findCollisions(roots: readonly PlannedRoot[]): readonly Collisio
  * identity with it. A proven match is preferred to a likely one.
  */
 function findCollision(
-  touched: Holder,
-  groups: readonly (readonly Holder[])[],
+  touched: ManagedObject,
+  groups: readonly (readonly ManagedObject[])[],
   isBetweenRoots: boolean,
 ): Collision | undefined {
-  let likely: Holder | undefined;
+  let likely: ManagedObject | undefined;
   for (const other of membersOf(groups)) {
     // Destroying an object and creating it at another address is not a conflict, but an ordinary rename without a
     // `moved` block.
@@ -71,21 +71,26 @@ function findCollision(
   return likely && { touched, other: likely, kind: "unproved" };
 }
 
-function* membersOf(groups: readonly (readonly Holder[])[]): Iterable<Holder> {
+function* membersOf(groups: readonly (readonly ManagedObject[])[]): Iterable<ManagedObject> {
   for (const group of groups) yield* group;
 }
 
-function kindOf(touched: Holder, other: Holder, groups: readonly (readonly Holder[])[]): Collision["kind"] {
+function kindOf(
+  touched: ManagedObject,
+  other: ManagedObject,
+  groups: readonly (readonly ManagedObject[])[],
+): Collision["kind"] {
   const { fate, planned } = touched;
   if (fate !== "destroyed") return "shared";
   if (planned?.condition !== undefined || mayCreateAgain(touched)) return "replaced";
   // When the items of a `count` list shift, the replacement of a neighbouring instance creates the same object again.
-  const createsIt = (each: Holder): boolean => each.fate === "created" && compareObjects(touched, each) === "same";
+  const createsIt = (each: ManagedObject): boolean =>
+    each.fate === "created" && compareObjects(touched, each) === "same";
   if (planned?.change.action === "delete-then-create" && groups.some((group) => group.some(createsIt)))
     return "replaced";
   return isAllowed(touched) || isAllowed(other) ? "allowed" : "loss";
 }
 
-function isAllowed({ root, address }: Holder): boolean {
+function isAllowed({ root, address }: ManagedObject): boolean {
   return (root.plan.lifecycleRules ?? []).some((rule) => rule.allowSharedDestroy && ruleMatches(rule, address));
 }

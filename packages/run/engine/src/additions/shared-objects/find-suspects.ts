@@ -3,7 +3,7 @@ import { addToGroup, memoize } from "@landform/diagnostics";
 import { formatObject, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { resourceSchema } from "../../providers/schemas.js";
 import type { ApplyRun } from "../../walk/apply/apply-run.js";
-import type { StoredObjectTest } from "./holders.js";
+import type { StoredObjectTest } from "./managed-objects.js";
 import { storedCandidateTest } from "./stored-candidates.js";
 import { type Traits, traitsOf } from "./traits.js";
 
@@ -18,7 +18,7 @@ export interface Suspects {
    * For each object that the plan destroys, by address: its IDs, identity and arguments as strings to compare (see
    * `traitsOf`).
    */
-  readonly doomed: ReadonlyMap<string, readonly string[]>;
+  readonly destroyedTraits: ReadonlyMap<string, readonly string[]>;
   /**
    * The objects that the plan does not change, indexed by each ID, identity or set of arguments that they share with a
    * destroyed object.
@@ -42,8 +42,8 @@ export const suspectsOf = memoize((run: ApplyRun): Suspects => {
   const destroying = changes
     .filter(({ change }) => change.action === "delete" || isReplace(change.action))
     .map((change) => ({ change, ...currentTraits(change, run, change.deposedKey) }));
-  const doomed = new Map(destroying.map(({ change, texts }) => [formatObject(change), texts]));
-  if (doomed.size === 0) return { doomed, unchanged: new Map(), written: [] };
+  const destroyedTraits = new Map(destroying.map(({ change, texts }) => [formatObject(change), texts]));
+  if (destroyedTraits.size === 0) return { destroyedTraits, unchanged: new Map(), written: [] };
   const types = new Set(destroying.map(({ change }) => change.address.resource.type));
   const global = destroying.filter(({ globalId }) => globalId !== undefined);
   const providers = new Set(global.map(({ change }) => formatAbsProviderConfig(change.provider)));
@@ -57,13 +57,13 @@ export const suspectsOf = memoize((run: ApplyRun): Suspects => {
     global.map(({ change, globalId }) => ({ address: change.address, globalId, identity: undefined })),
   );
   const changed = new Set([...changes.map(formatObject), ...run.leaving]);
-  const wanted = new Set([...doomed.values()].flat());
+  const wanted = new Set([...destroyedTraits.values()].flat());
   const unchanged = new Map<string, Suspect[]>();
   for (const suspect of storedObjects(run, (type, object) => types.has(type) || hasGlobalId(type, object))) {
     if (changed.has(formatAbsResourceInstance(suspect.address))) continue;
     for (const text of currentTraits(suspect, run).texts) if (wanted.has(text)) addToGroup(unchanged, text, suspect);
   }
-  return { doomed, unchanged, written };
+  return { destroyedTraits, unchanged, written };
 });
 
 export function currentTraits({ address, provider }: Suspect, run: ApplyRun, deposedKey?: string): Traits {

@@ -11,7 +11,7 @@ import { commandFor, type Dialect, shellWord } from "@landform/dialect";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import { removalOf, removedBlocks } from "../../refactoring/removed-blocks.js";
 import { type Collision, findCollisions } from "./find-collisions.js";
-import type { Holder, PlannedRoot } from "./holders.js";
+import type { ManagedObject, PlannedRoot } from "./managed-objects.js";
 
 export interface SharedObjectProblem {
   readonly root: PlannedRoot;
@@ -48,7 +48,7 @@ export function sharedObjectProblems(roots: readonly PlannedRoot[], dialect: Dia
  */
 function mistakeOf({ touched, other, kind }: Collision): string {
   if (kind === "loss") return `${touched.root.name}:${deletedModuleOf(touched) ?? blockName(touched)}`;
-  return JSON.stringify([touched, other].map((holder) => `${holder.root.name}:${blockName(holder)}`).toSorted());
+  return JSON.stringify([touched, other].map((managed) => `${managed.root.name}:${blockName(managed)}`).toSorted());
 }
 
 function warning(collision: Collision): Diagnostic {
@@ -98,12 +98,12 @@ function refusal({ touched, other }: Collision, all: readonly Collision[], diale
  * Whether to suggest a `removed` block rather than `state rm`. A `removed` block keeps every instance of a deleted
  * block, so it fits only if all instances are shared, or if their whole module is deleted.
  */
-function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect): boolean {
-  const { config, plan } = holder.root;
-  if (holder.block !== undefined || plan.mode !== "normal") return false;
-  if (removalOf(removedBlocks(config, dialect), configResourceOf(holder.address), dialect) !== undefined) return false;
-  if (deletedModuleOf(holder) !== undefined) return true;
-  const name = blockName(holder);
+function fitsRemovedBlock(managed: ManagedObject, sharedCount: number, dialect: Dialect): boolean {
+  const { config, plan } = managed.root;
+  if (managed.block !== undefined || plan.mode !== "normal") return false;
+  if (removalOf(removedBlocks(config, dialect), configResourceOf(managed.address), dialect) !== undefined) return false;
+  if (deletedModuleOf(managed) !== undefined) return true;
+  const name = blockName(managed);
   return plan.changes.filter((change) => blockName(change) === name).length === sharedCount;
 }
 
@@ -112,19 +112,19 @@ function fitsRemovedBlock(holder: Holder, sharedCount: number, dialect: Dialect)
  * module: if it was a copy of another, it may also share objects that cannot be matched by ID, such as a bucket's
  * policy.
  */
-function deletedModuleOf({ root, address }: Holder): string | undefined {
+function deletedModuleOf({ root, address }: ManagedObject): string | undefined {
   const names = moduleOf(address.module);
   const paths = names.map((_, index) => names.slice(0, index + 1));
   const deleted = paths.find((path) => moduleAt(root.config, path) === undefined);
   return deleted && formatModule(deleted);
 }
 
-function blockName({ address }: Pick<Holder, "address">): string {
+function blockName({ address }: Pick<ManagedObject, "address">): string {
   return formatConfigResource(configResourceOf(address));
 }
 
 /** An object's address and source location, for a message. Its ID is never shown, because it may be a secret. */
-function described({ root, address, block }: Holder): string {
+function described({ root, address, block }: ManagedObject): string {
   const name = `${formatAbsResourceInstance(address)}${root.name === undefined ? "" : ` of ${root.name}`}`;
   return block === undefined ? name : `${name} (${block.range.filename} line ${block.range.start.line})`;
 }

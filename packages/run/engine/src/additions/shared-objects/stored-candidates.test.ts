@@ -18,9 +18,11 @@ it.each([
 });
 
 it("finds the last of many long IDs with special characters", () => {
-  const holders = Array.from({ length: 1001 }, (_, index) => ({ globalId: `arn:${index}:${"(é*+".repeat(100)}` }));
-  const test = storedCandidateTest(holders);
-  const results = [holders.at(-1).globalId, "arn:1"].map((arn) =>
+  const managedObjects = Array.from({ length: 1001 }, (_, index) => ({
+    globalId: `arn:${index}:${"(é*+".repeat(100)}`,
+  }));
+  const test = storedCandidateTest(managedObjects);
+  const results = [managedObjects.at(-1).globalId, "arn:1"].map((arn) =>
     test("a", { attributesJson: JSON.stringify({ arn }) }),
   );
   expect(results).toEqual([true, false]);

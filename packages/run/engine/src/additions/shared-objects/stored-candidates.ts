@@ -1,21 +1,21 @@
 import type { Fields } from "../common/fields.js";
-import type { Holder, StoredObjectTest } from "./holders.js";
+import type { ManagedObject, StoredObjectTest } from "./managed-objects.js";
 import { globalIdNames, providerParts } from "./proof.js";
 
 /**
- * Returns a cheap test for whether an object in the state may be the same remote object as one of `holders`. The test
+ * Returns a cheap test for whether an object in the state may be the same remote object as one of `managedObjects`. The test
  * searches the object's raw JSON for the same globally unique ID, or for a part of the same identity. Parsing every
  * object that a targeted plan leaves out would take too long.
  */
 export function storedCandidateTest(
-  holders: readonly Pick<Holder, "address" | "globalId" | "identity">[],
+  managedObjects: readonly Pick<ManagedObject, "address" | "globalId" | "identity">[],
 ): StoredObjectTest {
   const names = new Set([...globalIdNames, "uid"]);
   const texts = new Set<string>();
   // The types whose identity has no part to search for, as when it consists only of the account. Every object of such a
   // type passes the test.
   const wholeTypes = new Set<string>();
-  for (const { address, globalId, identity } of holders) {
+  for (const { address, globalId, identity } of managedObjects) {
     if (globalId !== undefined) texts.add(globalId);
     if (identity === undefined) continue;
     const part = longestOwnPart(identity);

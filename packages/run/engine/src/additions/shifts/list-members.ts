@@ -30,7 +30,7 @@ export interface Member {
    * The block itself, and the variables, local values and blocks that are read by its `count` and by its arguments that
    * use `count.index`.
    */
-  readonly origins: readonly Source[];
+  readonly sourcesRead: readonly Source[];
   readonly numberedIn: (shift: Shift) => readonly NumberedArgument[];
   /**
    * Whether an argument indexes the list `identity` with `count.index`, and the values of all such arguments move along
@@ -62,7 +62,7 @@ export function membersOf(lists: readonly CountedList[], config: ModuleNode): re
       countsList: identities.isLength(counted),
       indexesList: indexed.some((expression) => identities.indexedIn(expression, module).length > 0),
       parents: indexed.flatMap(listsIn),
-      origins: [
+      sourcesRead: [
         { address: list.address, keys: [] },
         ...[block.count, ...indexed].flatMap((expression) => sources.of(expression, module)),
       ],

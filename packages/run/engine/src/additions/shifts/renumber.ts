@@ -10,7 +10,7 @@ export function renumber(list: CountedList, shift: Shift): readonly (readonly [f
   const pending = new Map([...shift].filter(([from]) => stored.has(from)));
   const comingTo = new Map(Array.from(pending, ([from, to]) => [to, from]));
   const moves: [number, number][] = [];
-  let spare = [...stored.keys()].reduce((end, index) => Math.max(end, index + 1), list.newLength);
+  let freeIndex = [...stored.keys()].reduce((end, index) => Math.max(end, index + 1), list.newLength);
   const fill = (start: number): void => {
     let free = start;
     for (let from = comingTo.get(free); from !== undefined && pending.delete(from); from = comingTo.get(free)) {
@@ -19,16 +19,16 @@ export function renumber(list: CountedList, shift: Shift): readonly (readonly [f
     }
   };
   for (const end of [...comingTo.keys()].filter((to) => !pending.has(to))) {
-    if (stored.has(end)) moves.push([end, spare++]);
+    if (stored.has(end)) moves.push([end, freeIndex++]);
     fill(end);
   }
   // The remaining objects swap places in cycles. For each cycle, move one object to a free index first, and to its
   // final index last.
   for (const [from, to] of pending) {
     pending.delete(from);
-    moves.push([from, spare]);
+    moves.push([from, freeIndex]);
     fill(from);
-    moves.push([spare, to]);
+    moves.push([freeIndex, to]);
   }
   // Take the block's address from the state, also for new indexes. If the plan moves the whole block, that move then
   // applies to those indexes too.

@@ -95,14 +95,14 @@ function provedShifts(
 function relatedMembers(shifted: Iterable<Member>, members: readonly Member[]): ReadonlySet<Member> {
   const waiting = new Map<string, { readonly member: Member; readonly source: Source }[]>();
   for (const member of members)
-    for (const source of member.countsList || member.indexesList ? member.origins : [anyList])
+    for (const source of member.countsList || member.indexesList ? member.sourcesRead : [anyList])
       addToGroup(waiting, linkOf(source.address, member), { member, source });
   const related = new Set(shifted);
   for (const leader of related) {
-    for (const origin of [anyList, ...leader.origins]) {
-      const candidates = waiting.get(linkOf(origin.address, leader)) ?? [];
+    for (const leaderSource of [anyList, ...leader.sourcesRead]) {
+      const candidates = waiting.get(linkOf(leaderSource.address, leader)) ?? [];
       for (const candidate of candidates.splice(0)) {
-        if (mayOverlap(origin, candidate.source)) related.add(candidate.member);
+        if (mayOverlap(leaderSource, candidate.source)) related.add(candidate.member);
         else candidates.push(candidate);
       }
     }

@@ -65,7 +65,7 @@ it.each([
   expect(await warnings(code, before, after)).toEqual([]);
 });
 
-it("names both cures with their environment, and no value", async () => {
+it("names both remedies with their environment, and no value", async () => {
   const options = { dialect: withTarget(tofu, { root: "app@dev" }), wrap: "sensitive" };
   const code = (named + child).replaceAll("length(local.items)", "nonsensitive(length(local.items))");
   const [detail] = await warnings(code, ["shush"], ["hush", "shush"], options);

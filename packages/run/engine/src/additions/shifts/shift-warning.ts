@@ -35,7 +35,7 @@ export function shiftWarning(
     problem(first, shifted),
     doubtful.length > 0 &&
       `The cure below leaves out ${doubtful.map(({ address }) => address).join(", ")}. If such a block's objects belong to the same items, move them in the same way before you apply.`,
-    ...cures(shifted, config, commandFor(dialect.target)),
+    ...remedies(shifted, config, commandFor(dialect.target)),
     numbered.length > 0 &&
       `Also give each item the value that it has now for ${listed(numbered)}, which would otherwise stay with the index.`,
     isPartial && "This plan is partial. Do the same for any other block that uses the list.",
@@ -79,7 +79,7 @@ function problem({ list, shift }: ShiftedList, all: readonly ShiftedList[]): str
   ].join(" ");
 }
 
-function cures(shifted: readonly ShiftedList[], config: ModuleNode, command: string): readonly string[] {
+function remedies(shifted: readonly ShiftedList[], config: ModuleNode, command: string): readonly string[] {
   const commands = shifted
     .flatMap(({ list, shift }) => renumber(list, shift))
     .map(([from, to]) => `  ${command} state mv ${shellWord(from)} ${shellWord(to)}`);

@@ -65,7 +65,7 @@ export class Gatekeeper {
     if (gate.isFollowUp && !this.#hasOthersDown(gate)) return nothingFound;
     const excused = probe.isEarly ? this.#excused.get(probe.vertex.change) : undefined;
     if (excused !== undefined) this.#results.push(excused);
-    if (excused !== undefined || !(await this.#canTell(probe, gate))) return nothingFound;
+    if (excused !== undefined || !(await this.#isWorthReading(probe, gate))) return nothingFound;
     const findings = await read();
     const errors = hasErrors(findings.diagnostics) ? findings.diagnostics : [];
     this.#results.push({ ...probe, errors });
@@ -84,8 +84,8 @@ export class Gatekeeper {
     const passed = results.filter(({ errors }) => errors.length === 0);
     const failed = results.filter(({ errors }) => errors.length > 0);
     const serving = servingSuspects(gate, passed, failed);
-    const isCured = (failure: Result) => isCuredBy(gate, failure, failed, serving);
-    const real = failed.filter((each) => this.#showsOutage(each, passed, gate) && !isCured(each));
+    const mayBeFixed = (failure: Result) => mayBeFixedByNextWave(gate, failure, failed, serving);
+    const real = failed.filter((each) => this.#showsOutage(each, passed, gate) && !mayBeFixed(each));
     for (const { vertex } of passed) {
       this.#passed.add(vertex.change);
       this.#log.recordRead(vertex.change, true);
@@ -119,7 +119,7 @@ export class Gatekeeper {
    * for it until a timeout, so it is skipped. The exception is a member that an earlier apply left half changed
    * (`isFollowUp`), which may have the new version already.
    */
-  async #canTell({ vertex, member, isEarly, isRequired }: Probe, { isFollowUp }: GatePhase): Promise<boolean> {
+  async #isWorthReading({ vertex, member, isEarly, isRequired }: Probe, { isFollowUp }: GatePhase): Promise<boolean> {
     if (isRequired) return true;
     if (isEarly && member?.work === "builds" && !isServing(member)) return false;
     const config = (await evaluateArguments(vertex, this.#run))?.config;
@@ -154,7 +154,7 @@ export class Gatekeeper {
  * those members may be the cause. A member that an earlier apply left half changed counts as failing, unless it is in
  * `serving`.
  */
-function isCuredBy(
+function mayBeFixedByNextWave(
   { guardsRepair, next }: GatePhase,
   failure: Result,
   failed: readonly Result[],

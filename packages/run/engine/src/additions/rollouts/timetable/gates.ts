@@ -65,7 +65,7 @@ function blocksUsedBy(checks: readonly Step[], blocks: ChangedBlocks) {
     vertex.kind === "apply" ? [vertex.change] : [],
   );
   const onePerBlock = new Map(reads.map((read) => [blockNameOf(read), read])).values();
-  return blocks.behind([...onePerBlock].flatMap((read) => blocks.allSourcesOf(read)));
+  return blocks.suppliersOf([...onePerBlock].flatMap((read) => blocks.allSourcesOf(read)));
 }
 
 /**

@@ -31,7 +31,7 @@ export interface PlannedRoot {
 }
 
 /** A resource instance address, together with the remote object that it manages or will create. */
-export interface Holder extends Proof {
+export interface ManagedObject extends Proof {
   readonly root: PlannedRoot;
   readonly address: AbsResourceInstance;
   /** The address that the object has in the state, before any `moved` block takes effect. */
@@ -47,14 +47,17 @@ export interface Holder extends Proof {
  * The objects among `candidates` that the plan destroys, creates or changes, and that have an ID or identity to
  * compare. A replacement yields both its old and its new object.
  */
-export function* touchedHolders(root: PlannedRoot, candidates: ReadonlySet<ResourceInstanceChange>): Iterable<Holder> {
+export function* touchedObjects(
+  root: PlannedRoot,
+  candidates: ReadonlySet<ResourceInstanceChange>,
+): Iterable<ManagedObject> {
   for (const planned of changesOf(root.plan)) {
     if (!candidates.has(planned) || isUntouched(planned)) continue;
     const { action } = planned.change;
-    if (action === "create" || isReplace(action)) yield* holderOfChange(root, planned, "created");
-    if (action === "update" || action === "no-op") yield* holderOfChange(root, planned, "changed");
+    if (action === "create" || isReplace(action)) yield* managedObjectOfChange(root, planned, "created");
+    if (action === "update" || action === "no-op") yield* managedObjectOfChange(root, planned, "changed");
     if (action === "delete" || (isReplace(action) && !isForgettingReplace(action)))
-      yield* holderOfChange(root, planned, "destroyed");
+      yield* managedObjectOfChange(root, planned, "destroyed");
   }
 }
 
@@ -64,14 +67,14 @@ export type StoredObjectTest = (type: string, object: StoredObject) => boolean;
  * The declared objects that the plan does not change. These are the no-ops among `candidates`, and the objects that a
  * partial plan leaves out, if they pass the cheap test `isWanted`.
  */
-export function* keptHolders(
+export function* keptObjects(
   root: PlannedRoot,
   candidates: ReadonlySet<ResourceInstanceChange>,
   isWanted: StoredObjectTest,
-): Iterable<Holder> {
+): Iterable<ManagedObject> {
   const { plan } = root;
   const changes = changesOf(plan).filter((planned) => candidates.has(planned));
-  for (const planned of changes) if (isUntouched(planned)) yield* holderOfChange(root, planned, "kept");
+  for (const planned of changes) if (isUntouched(planned)) yield* managedObjectOfChange(root, planned, "kept");
   if (!isPartial(plan)) return;
   const covered = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
   for (const { module, resource, provider, instances } of plan.priorState.resources.values()) {
@@ -82,8 +85,8 @@ export function* keptHolders(
       const data = parseObject(current.attributesJson);
       const identity = fieldsOfData(parseObject(current.identityJson));
       const object = { attributes: fieldsOfData(data), data: () => data, identity };
-      const holders = holderOf(root, { address, previousAddress: address, provider }, "kept", object);
-      yield* holders.filter(({ block }) => block !== undefined);
+      const managedObjects = managedObjectOf(root, { address, previousAddress: address, provider }, "kept", object);
+      yield* managedObjects.filter(({ block }) => block !== undefined);
     }
   }
 }
@@ -120,7 +123,11 @@ export function changesOf({ changes, deferred }: Plan): readonly ResourceInstanc
   );
 }
 
-function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate: Holder["fate"]): readonly Holder[] {
+function managedObjectOfChange(
+  root: PlannedRoot,
+  planned: ResourceInstanceChange,
+  fate: ManagedObject["fate"],
+): readonly ManagedObject[] {
   const { before, beforeIdentity, after } = planned.change;
   const value = fate === "created" ? after : before;
   // For a new object, use only its attributes. Its planned identity has null in place of unknown parts, so it cannot be
@@ -129,17 +136,17 @@ function holderOfChange(root: PlannedRoot, planned: ResourceInstanceChange, fate
   const identity = fieldsOfValue(fate === "created" ? undefined : beforeIdentity);
   if (fate === "destroyed" && survivesDestruction(planned.address.resource.type, attributes)) return [];
   const object = { attributes, data: () => dataOfValue(value), identity };
-  return holderOf(root, planned, fate, object).map((holder) => ({ ...holder, planned }));
+  return managedObjectOf(root, planned, fate, object).map((managed) => ({ ...managed, planned }));
 }
 
 const arnPath = [attributeStep("arn")];
 
-function holderOf(
+function managedObjectOf(
   root: PlannedRoot,
   { address, previousAddress, provider }: Pick<ResourceInstanceChange, "address" | "previousAddress" | "provider">,
-  fate: Holder["fate"],
+  fate: ManagedObject["fate"],
   { attributes, data, identity }: Pick<Evidence, "attributes" | "data" | "identity">,
-): readonly Holder[] {
+): readonly ManagedObject[] {
   const { type } = address.resource;
   if (isMeantToBeShared(type)) return [];
   const node = moduleAt(
@@ -173,7 +180,7 @@ function configurationOf(
   { config, plan }: PlannedRoot,
   provider: AbsProviderConfig,
   address: AbsResourceInstance,
-  fate: Holder["fate"],
+  fate: ManagedObject["fate"],
 ): string | undefined {
   const blocks = moduleAt(config, provider.module)?.module.providerConfigs.values() ?? [];
   const isRepeated = [...blocks].some(({ alias, forEach }) => alias === provider.alias && forEach !== undefined);
