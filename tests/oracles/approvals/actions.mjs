@@ -13,12 +13,12 @@ const confirmationMs = 8000;
 export const uploadActions = {
   applyEdit(history, actor) {
     const { random, model } = history;
-    const size = random.pick([model.standing.size, random.below(3)]);
+    const size = random.pick([model.deployed.size, random.below(3)]);
     return history.start(actor, { files: history.edit(), size }, { isTargeted: random.chance(0.25) });
   },
 
   applyAgain(history, actor) {
-    const { files, size } = history.model.standing;
+    const { files, size } = history.model.deployed;
     return history.start(actor, { files, size }, { isTargeted: history.random.chance(0.7), replaces: true });
   },
 
@@ -35,12 +35,12 @@ export const uploadActions = {
   async declineAfterRotation(history, actor) {
     const { model, random } = history;
     await history.setVariable(random.pick(["CLOUD_KEY", "CLOUD_KEY", "CLOUD_REGION", "TF_VAR_password"]));
-    await history.start(actor, { files: history.edit(), size: model.standing.size }, { decision: "discard" });
+    await history.start(actor, { files: history.edit(), size: model.deployed.size }, { decision: "discard" });
   },
 
   /** It is decided at once: a saved plan has no lock, so its apply would wait behind the triggered run. */
   async savePlan(history, actor) {
-    const inputs = { files: history.edit(), size: history.model.standing.size };
+    const inputs = { files: history.edit(), size: history.model.deployed.size };
     const decision = history.random.pick(["apply", "apply", "discard", "leave"]);
     await history.start(actor, inputs, { kind: "saved", decision });
     await history.judge.judgeRuns();
@@ -53,7 +53,7 @@ export const uploadActions = {
 
   async refreshWithMove(history, actor) {
     const { items, move } = await history.renameItem();
-    const inputs = { files: history.revise({ items, move }), size: history.model.standing.size };
+    const inputs = { files: history.revise({ items, move }), size: history.model.deployed.size };
     return history.start(actor, inputs, { mode: "refresh", decision: "apply" });
   },
 
@@ -112,13 +112,13 @@ export const otherActions = {
 
   destroy(history, actor) {
     const { model, random } = history;
-    const inputs = model.hasRepository ? model.newest : model.standing;
+    const inputs = model.hasRepository ? model.newest : model.deployed;
     return history.start(actor, inputs, { mode: "destroy", isTargeted: random.chance(0.3) });
   },
 
   refresh(history, actor) {
     const { model, random } = history;
-    const upload = () => ({ ...model.standing, ...(random.chance(0.4) && { files: history.edit() }) });
+    const upload = () => ({ ...model.deployed, ...(random.chance(0.4) && { files: history.edit() }) });
     return history.start(actor, model.hasRepository ? model.newest : upload(), { mode: "refresh" });
   },
 
@@ -140,7 +140,7 @@ export const otherActions = {
     const key = random.pick(["tier", "CLOUD_KEY", ...Object.keys(variableKinds)]);
     await history.setVariable(key);
     if (random.chance(0.2)) return;
-    const inputs = model.hasRepository ? model.newest : model.standing;
+    const inputs = model.hasRepository ? model.newest : model.deployed;
     const files = !model.hasRepository && random.chance(0.5) ? history.edit() : inputs.files;
     await history.start(actor, { ...inputs, files }, { decision: random.pick(["discard", "discard", "apply"]) });
     await history.judge.judgeRuns();
@@ -150,9 +150,9 @@ export const otherActions = {
   async defaultRun({ model, workspace, judge }, actor) {
     const { mayApply } = actor;
     const { files } = model.newest;
-    const isStanding = files === model.standing.files;
-    const keepsValues = model.isStandingKnown && model.uploads.at(-1) === model.approved.upload && !model.partial;
-    const size = model.hasRepository || !isStanding ? defaultSize : keepsValues ? model.standing.size : undefined;
+    const isDeployed = files === model.deployed.files;
+    const keepsValues = model.isDeployedKnown && model.uploads.at(-1) === model.approved.upload && !model.partial;
+    const size = model.hasRepository || !isDeployed ? defaultSize : keepsValues ? model.deployed.size : undefined;
     const verdict = mayApply ? model.judgeDefaultRun() : waits("a role that may only plan");
     model.uploads.at(-1).isStaged = false;
     await workspace.postRun(actor, { "auto-apply": mayApply });
@@ -170,8 +170,8 @@ export const otherActions = {
       "switch:attributes.prefer-applied": prefersApplied ? "on" : "",
     });
     await workspace.deployment.request("/sign-out", { method: "POST", headers: { cookie } });
-    const inputs = model.hasRepository ? model.newest : model.standing;
-    judge.expect({ inputs: model.isStandingKnown ? inputs : undefined, mayApply });
+    const inputs = model.hasRepository ? model.newest : model.deployed;
+    judge.expect({ inputs: model.isDeployedKnown ? inputs : undefined, mayApply });
   },
 
   async catchUp({ model, workspace, judge }, actor) {
@@ -184,7 +184,7 @@ export const otherActions = {
       if (error.status !== 409) throw error;
     });
     if (check && model.isHalfApplied) throw new Fault("checks a half-applied workspace for drift");
-    if (check) judge.expect({ inputs: model.isStandingKnown ? model.standing : undefined, isForApply: false });
+    if (check) judge.expect({ inputs: model.isDeployedKnown ? model.deployed : undefined, isForApply: false });
     else if (!model.isHalfApplied && (await workspace.state()).resources?.length > 0)
       throw new Fault("refuses a drift check");
   },

@@ -31,7 +31,7 @@ export class Model {
   partial;
   isHalfApplied = false;
   /** False once other files have been refreshed or destroyed: a run that waits may then plan those. */
-  isStandingKnown = true;
+  isDeployedKnown = true;
   /** `upstream` is in a variable set. It stands for another workspace's output, and changes before each trigger. */
   values = { upstream: "0" };
   #approvedValues = {};
@@ -47,28 +47,28 @@ export class Model {
     this.hasRepository = hasRepository;
   }
 
-  get standing() {
+  get deployed() {
     return this.partial ?? this.approved;
   }
 
   /** What a run gets that names nothing. */
   get newest() {
     const { files } = this.uploads.at(-1);
-    return files === this.standing?.files ? this.standing : { files, size: defaultSize };
+    return files === this.deployed?.files ? this.deployed : { files, size: defaultSize };
   }
 
   /** What a trigger or "Catch up" plans. Undefined if more than one choice is right. */
   get next() {
     const staged = this.#staged;
-    if (!this.isStandingKnown || staged?.time < this.#lastWrite) return undefined;
+    if (!this.isDeployedKnown || staged?.time < this.#lastWrite) return undefined;
     if (this.hasRepository) return this.newest;
-    return staged ? { files: staged.files, size: this.standing.size } : this.standing;
+    return staged ? { files: staged.files, size: this.deployed.size } : this.deployed;
   }
 
   /** The verdict for a triggered run that has planned `inputs`. */
   judgeTrigger(inputs) {
     const staged = this.#staged;
-    const isStaged = inputs.files === staged?.files && [this.approved.size, this.standing.size].includes(inputs.size);
+    const isStaged = inputs.files === staged?.files && [this.approved.size, this.deployed.size].includes(inputs.size);
     if (!isStaged && !areSame(inputs, this.approved)) return waits("inputs that nobody has approved");
     const refusals = this.#presentRefusals;
     if (!isStaged) return strictest([...this.#decisions, ...refusals, staged ? either : applies]);
@@ -130,8 +130,8 @@ export class Model {
         );
       if (this.#hasFailed) this.#decide(either);
     }
-    if (mode !== "normal" && isOther) this.isStandingKnown = false;
-    if (!isOther && this.partial) this.isStandingKnown = false;
+    if (mode !== "normal" && isOther) this.isDeployedKnown = false;
+    if (!isOther && this.partial) this.isDeployedKnown = false;
   }
 
   findNoChanges(run) {
@@ -179,7 +179,7 @@ export class Model {
 
   #approve({ inputs, upload, values }, { hasFailed = false, leavesRound = false }) {
     upload.needsApprover = false;
-    Object.assign(this, { approved: { ...inputs, upload }, partial: undefined, isStandingKnown: true });
+    Object.assign(this, { approved: { ...inputs, upload }, partial: undefined, isDeployedKnown: true });
     this.isHalfApplied = hasFailed || leavesRound;
     this.#hasFailed = hasFailed;
     this.#approvedValues = values;

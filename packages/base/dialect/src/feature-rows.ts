@@ -8,7 +8,7 @@ import { always, before, type FeatureReleases } from "./feature-releases.js";
 import { languageFeatures } from "./language-features.js";
 
 /**
- * What not every dialect has: the standing differences between the products, then what came with a release, in
+ * What not every dialect has: the lasting differences between the products, then what came with a release, in
  * alphabetical order. Sources: the changelogs of both products; where they say nothing, the oldest release in which we
  * observed it.
  */

@@ -6,7 +6,7 @@ import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { limits } from "../limits.js";
 import { countRows } from "./count-rows.js";
-import { holdsStandingInputs } from "./last-applies.js";
+import { holdsDeployedInputs } from "./last-applies.js";
 import { limitTo, type Page, type PageRequest } from "./pages.js";
 
 /** One upload of a workspace's files. The API calls it a configuration version. */
@@ -79,11 +79,11 @@ export function currentConfiguration(store: Store, workspaceId: string): Promise
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
 }
 
-/** The newest staged upload, unless it is older than `standing` or than another configuration that has been applied. */
+/** The newest staged upload, unless it is older than `deployed` or than another configuration that has been applied. */
 export function stagedUpload(
   { query }: Store,
   workspaceId: string,
-  standing: Configuration | undefined,
+  deployed: Configuration | undefined,
 ): Promise<Configuration | undefined> {
   return query
     .selectFrom("configurations")
@@ -91,7 +91,7 @@ export function stagedUpload(
     .where("workspaceId", "=", workspaceId)
     .where("trust", "=", "staged")
     .where("status", "=", "uploaded")
-    .where("currentSince", ">", standing?.createdAt ?? new Date(0))
+    .where("currentSince", ">", deployed?.createdAt ?? new Date(0))
     .where(({ not, exists, selectFrom }) => {
       const laterApplies = selectFrom("configurations as later")
         .innerJoin("runs", "runs.configurationId", "later.id")
@@ -167,7 +167,7 @@ function isUnused({ not, exists, selectFrom, and }: ExpressionBuilder<Schema, "c
     .select("runs.id")
     .whereRef("configurationId", "=", "configurations.id")
     .where((eb) =>
-      eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId")).or(holdsStandingInputs("runs")),
+      eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId")).or(holdsDeployedInputs("runs")),
     );
   return and([not(exists(asCurrent)), not(exists(inRuns))]);
 }

@@ -1,7 +1,7 @@
 import { sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { secondsAgo } from "../database/expressions.js";
-import { holdsStandingInputs } from "./last-applies.js";
+import { holdsDeployedInputs } from "./last-applies.js";
 import type { Run } from "./runs.js";
 
 /** Up to `limit` runs that ended more than `seconds` ago, and that no workspace, guard or group still needs. */
@@ -29,7 +29,7 @@ export async function expiredRuns(
     .select("kept.id")
     .where(sql<boolean>`(kept.ended_at IS NULL OR kept.ended_at >= ${cutoff}
       OR kept.id IN (applied_run_id, latest_run_id) OR ${isOpenFailure} OR ${isRolledBack}
-      OR ${holdsStandingInputs("kept")} OR ${isInHistory})`);
+      OR ${holdsDeployedInputs("kept")} OR ${isInHistory})`);
   // A group's status follows from all of its runs, so they stay or go together.
   const ofSameGroup = needed.where("kept.groupId", "=", sql.ref<string>("runs.group_id"));
   return query

@@ -10,7 +10,7 @@ import type { Run } from "./runs.js";
 export async function failedWorkspaces({ query }: Store, ids: readonly string[]): Promise<readonly string[]> {
   if (ids.length === 0) return [];
   // A targeted or refresh-only run succeeds without finishing the work.
-  const isUnfinished = sql`is_half_applied AND ${holdsStandingInputs("runs")}`;
+  const isUnfinished = sql`is_half_applied AND ${holdsDeployedInputs("runs")}`;
   const found = await query
     .selectFrom("workspaces")
     .leftJoin("runs as applied", "applied.id", "workspaces.appliedRunId")
@@ -81,7 +81,7 @@ export async function appliesSince(
 }
 
 /** For a query that joins `workspaces`: the run under `alias` has the approved inputs, or has been applied after that one. */
-export function holdsStandingInputs(alias: string): RawBuilder<boolean> {
+export function holdsDeployedInputs(alias: string): RawBuilder<boolean> {
   const run = sql.table(alias);
   const approvedEnd = sql`(SELECT ended_at FROM runs AS approved WHERE approved.id = approved_run_id)`;
   return sql`(${run}.id = approved_run_id

@@ -1,6 +1,6 @@
 import { html } from "hono/html";
 import type { Store } from "../database/database.js";
-import { standingInputs } from "../runs/approved/standing-inputs.js";
+import { deployedInputs } from "../runs/approved/deployed-inputs.js";
 import { firstRunOfConfiguration } from "../store/configuration-runs.js";
 import { type Configuration, currentConfiguration } from "../store/configurations.js";
 import { findLink } from "../store/repository-links.js";
@@ -20,7 +20,7 @@ export async function configurationField(store: Store, workspace: Workspace): Pr
   const newest = await currentConfiguration(store, workspace.id);
   if (newest === undefined) return html`<div class="help">Nothing has been uploaded yet.</div>`;
   const ofNewest = await describeUpload(store, newest);
-  const applied = (await standingInputs(store, workspace))?.configuration;
+  const applied = (await deployedInputs(store, workspace))?.configuration;
   if (applied === undefined || applied.id === newest.id)
     return html`${applied && prefersApplied}<div class="help">It uses the newest upload. ${ofNewest}</div>`;
   const choice = (text: string, details: Html, isApplied: boolean): Html =>

@@ -6,7 +6,7 @@ import { findLink } from "../../store/repository-links.js";
 import { findRun, saveRunVariables } from "../../store/runs.js";
 import type { Workspace } from "../../store/workspaces.js";
 import type { RunChange } from "../change-run.js";
-import { areSameInputs, haveSameFiles, inputsOfRun, type RunInputs, standingInputs } from "./standing-inputs.js";
+import { areSameInputs, deployedInputs, haveSameFiles, inputsOfRun, type RunInputs } from "./deployed-inputs.js";
 
 /**
  * The inputs of a run that a trigger, a group or a button starts. `newest` is the newest commit or upload, which a workspace
@@ -18,28 +18,28 @@ export async function followedInputs(
   follows: FollowedInputs,
   newest?: Configuration,
 ): Promise<RunInputs & { readonly follows: FollowedInputs }> {
-  const standing = (await standingInputs(store, workspace)) ?? (await lastSuccessfulInputs(store, workspace));
-  const variables = standing?.variables ?? [];
+  const deployed = (await deployedInputs(store, workspace)) ?? (await lastSuccessfulInputs(store, workspace));
+  const variables = deployed?.variables ?? [];
   const fallback = async () => newest ?? (await newestConfiguration(store, workspace));
   if (follows === "staged" && (await findLink(store, workspace.id))) {
     const commit = await fallback();
-    const isNew = standing === undefined || isLaterCommit(commit, standing.configuration);
+    const isNew = deployed === undefined || isLaterCommit(commit, deployed.configuration);
     if (isNew) return { follows, configuration: commit, variables: [] };
   } else if (follows === "staged") {
-    const staged = await stagedUpload(store, workspace.id, standing?.configuration);
+    const staged = await stagedUpload(store, workspace.id, deployed?.configuration);
     if (staged !== undefined) return { follows, configuration: staged, variables };
   }
   // Releases up to 0.7 deleted the files of all runs but the last successful one.
-  const configuration = standing?.configuration.status === "uploaded" ? standing.configuration : await fallback();
+  const configuration = deployed?.configuration.status === "uploaded" ? deployed.configuration : await fallback();
   return { follows, configuration, variables };
 }
 
 /** The API's default: the newest upload. If the workspace stands on its files, its `-var` values come with it. */
 export async function newestInputs(store: Store, workspace: Workspace): Promise<RunInputs> {
   const configuration = await newestConfiguration(store, workspace);
-  const standing = await standingInputs(store, workspace);
-  const isStanding = standing !== undefined && haveSameFiles(configuration, standing.configuration);
-  return { configuration, variables: isStanding ? standing.variables : [] };
+  const deployed = await deployedInputs(store, workspace);
+  const isDeployed = deployed !== undefined && haveSameFiles(configuration, deployed.configuration);
+  return { configuration, variables: isDeployed ? deployed.variables : [] };
 }
 
 /** Choose a run's inputs again when its turn comes, because the runs before it may have been approved or declined. */
@@ -61,8 +61,8 @@ async function lastSuccessfulInputs(store: Store, { appliedRunId }: Workspace): 
   return run && inputsOfRun(store, run);
 }
 
-function isLaterCommit(commit: Configuration, standing: Configuration): boolean {
-  return !haveSameFiles(commit, standing) && commit.createdAt >= standing.createdAt;
+function isLaterCommit(commit: Configuration, deployed: Configuration): boolean {
+  return !haveSameFiles(commit, deployed) && commit.createdAt >= deployed.createdAt;
 }
 
 async function newestConfiguration(store: Store, { id, name }: Workspace): Promise<Configuration> {

@@ -10,7 +10,7 @@ import type { Workspace } from "../../store/workspaces.js";
 import { showsDownloadsInside } from "../file-triggers.js";
 import { variablesOfRun } from "../frozen-variables.js";
 import { compareFilesOfWorkspace, type FileComparison } from "./compare-files.js";
-import { inputsOfRun } from "./standing-inputs.js";
+import { inputsOfRun } from "./deployed-inputs.js";
 import { digestVariables, nameOfVariable } from "./variable-digests.js";
 
 export type HistoryQueries = ReturnType<typeof historyQueries>;

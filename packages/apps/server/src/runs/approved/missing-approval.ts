@@ -2,10 +2,10 @@ import type { StoredChanges } from "@landform/ci";
 import type { GroupMember } from "../../store/run-groups.js";
 import type { RunChange } from "../change-run.js";
 import { isStartedByCommit } from "../status.js";
+import type { RunInputs } from "./deployed-inputs.js";
 import type { HistoryQueries } from "./history-queries.js";
 import { readHistory } from "./read-history.js";
 import { objectionToUnattendedApply, objectionToUpload, withoutStateEdits } from "./rule.js";
-import type { RunInputs } from "./standing-inputs.js";
 
 export interface MissingApproval {
   readonly reason: string;

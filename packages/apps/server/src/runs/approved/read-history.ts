@@ -2,9 +2,9 @@ import type { Configuration } from "../../store/configurations.js";
 import type { PastRun } from "../../store/history.js";
 import type { Run } from "../../store/runs.js";
 import type { RunChange } from "../change-run.js";
+import { haveSameFiles, haveSameValues, type RunInputs } from "./deployed-inputs.js";
 import type { HistoryQueries } from "./history-queries.js";
 import type { Apply, DeclinedPlan, History, Plan } from "./rule.js";
-import { haveSameFiles, haveSameValues, type RunInputs } from "./standing-inputs.js";
 
 /** Collect what the rule needs to know about a run with these inputs. */
 export async function readHistory(

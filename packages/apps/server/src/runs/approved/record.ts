@@ -7,8 +7,8 @@ import { findRun } from "../../store/runs.js";
 import { findAuthor } from "../../store/tokens.js";
 import type { RunChange } from "../change-run.js";
 import { isWhole } from "../status.js";
+import { areSameInputs, deployedInputs, inputsOfRun } from "./deployed-inputs.js";
 import { objectionToUpload } from "./rule.js";
-import { areSameInputs, inputsOfRun, standingInputs } from "./standing-inputs.js";
 import { digestsOfVariables } from "./variable-digests.js";
 
 /** Make the inputs of a whole apply the workspace's approved ones. The approver of a destroy has not seen what its files create. */
@@ -68,8 +68,8 @@ async function isApprovedWithoutChanges({ transaction, workspace, run }: RunChan
   if (run.status !== "planned_and_finished" || run.kind !== "apply") return false;
   const inputs = await inputsOfRun(transaction, run);
   if (inputs === undefined) return false;
-  const standing = await standingInputs(transaction, workspace);
-  const isRepeated = standing?.isApproved === true && areSameInputs(inputs, standing);
+  const deployed = await deployedInputs(transaction, workspace);
+  const isRepeated = deployed?.isApproved === true && areSameInputs(inputs, deployed);
   const finishesApply = isRepeated && workspace.isHalfApplied;
   if (objectionToUpload(inputs.configuration) !== undefined) return finishesApply;
   if (isRepeated || run.creatorTokenId === null) return true;

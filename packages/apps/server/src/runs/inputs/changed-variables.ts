@@ -1,8 +1,8 @@
 import type { Store } from "../../database/database.js";
 import { type RunVariables, readRunVariables } from "../../store/runs.js";
 import { readVariableDigests } from "../../store/since-approval.js";
+import { haveSameValues } from "../approved/deployed-inputs.js";
 import type { Values } from "../approved/rule.js";
-import { haveSameValues } from "../approved/standing-inputs.js";
 import { digestsOfVariables, digestVariables, nameOfVariable } from "../approved/variable-digests.js";
 import type { EffectiveVariable } from "../effective-variables.js";
 import { readFrozenVariables } from "../frozen-variables.js";

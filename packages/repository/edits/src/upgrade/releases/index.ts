@@ -9,6 +9,6 @@ export { type RootDependencies, readDependencies } from "./read-dependencies.js"
 export { type ListingFailure, ReleaseFinder } from "./release-finder.js";
 export { hasSource, packageName } from "./source-names.js";
 export type { SourceInUse } from "./sources-in-use.js";
-export { constraintsExcludingRelease, versionStatusOf } from "./standing.js";
 export { commitId } from "./tag-releases.js";
+export { constraintsExcludingRelease, versionStatusOf } from "./version-status.js";
 export { withModuleLocks } from "./with-module-locks.js";

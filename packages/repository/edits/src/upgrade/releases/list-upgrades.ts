@@ -8,7 +8,7 @@ import type { Constraint, Dependency, Releases } from "./dependency.js";
 import { type ReadOptions, type RootDependencies, readDependencies } from "./read-dependencies.js";
 import { type ListingFailure, ReleaseFinder } from "./release-finder.js";
 import { type SourceInUse, sourcesInUse } from "./sources-in-use.js";
-import { type VersionStatus, versionStatusOf } from "./standing.js";
+import { type VersionStatus, versionStatusOf } from "./version-status.js";
 
 /** A module, a unit's source or a provider that has a newer release. */
 export interface AvailableUpgrade {
@@ -88,11 +88,13 @@ export function listUpgrades(roots: readonly Root[], options: ListOptions): Prom
     const unlisted = answers.flatMap(({ dependency, found }) => ("reason" in found ? { ...found, dependency } : []));
     options.report(undefined, listingErrors(unlisted));
     const compared = answers.flatMap(({ found, ...rest }) =>
-      "reason" in found || found.all.length === 0 ? [] : { ...rest, standing: versionStatusOf(rest.dependency, found) },
+      "reason" in found || found.all.length === 0
+        ? []
+        : { ...rest, versionStatus: versionStatusOf(rest.dependency, found) },
     );
     return {
-      upgrades: compared.flatMap(({ root, dependency, standing }) =>
-        availableUpgradeOf(root, dependency, standing, options),
+      upgrades: compared.flatMap(({ root, dependency, versionStatus }) =>
+        availableUpgradeOf(root, dependency, versionStatus, options),
       ),
       sources: sourcesInUse(
         answers.flatMap(({ found, ...rest }) => ("reason" in found ? [] : { ...rest, releases: found })),
@@ -120,9 +122,14 @@ function problemsOf({ diagnostics, unfetched }: RootDependencies, answers: reado
   ];
 }
 
-function availableUpgradeOf(root: string, dependency: Dependency, standing: VersionStatus, { directory }: ListOptions) {
+function availableUpgradeOf(
+  root: string,
+  dependency: Dependency,
+  versionStatus: VersionStatus,
+  { directory }: ListOptions,
+) {
   const { kind, name, address, isIndirect } = dependency;
-  const { present, allowed, newest, hasNewer } = standing;
+  const { present, allowed, newest, hasNewer } = versionStatus;
   // Skip a version that a downloaded module pins, because only an upgrade of that module can change it.
   const isOutOfReach = isIndirect && (present === undefined || allowed === present);
   if (!hasNewer || newest === undefined || isOutOfReach) return [];
@@ -132,7 +139,7 @@ function availableUpgradeOf(root: string, dependency: Dependency, standing: Vers
     line,
     download,
   });
-  const heldBy = [...new Map(standing.heldBy.map(holding).map((each) => [JSON.stringify(each), each])).values()];
+  const heldBy = [...new Map(versionStatus.heldBy.map(holding).map((each) => [JSON.stringify(each), each])).values()];
   const versions = { present: present?.name, allowed: allowed?.name, newest: newest.name };
   return [{ root, kind, name, address, ...versions, heldBy } satisfies AvailableUpgrade];
 }

@@ -1,7 +1,7 @@
 import { compareVersions } from "@landform/addrs";
 import type { Dependency, Release, Releases } from "./dependency.js";
 import { hasSource, packageName } from "./source-names.js";
-import { versionStatusOf } from "./standing.js";
+import { versionStatusOf } from "./version-status.js";
 
 /** The versions of one module package or provider that are in use across all roots. */
 export interface SourceInUse {
@@ -39,7 +39,7 @@ export function sourcesInUse(all: readonly Use[]): readonly SourceInUse[] {
       ({ dependency, releases }) =>
         !dependency.isIndirect && (releases.all.length > 0 || dependency.origin.kind === "git"),
     )
-    .map((use) => ({ ...use, standing: versionStatusOf(use.dependency, use.releases) }));
+    .map((use) => ({ ...use, versionStatus: versionStatusOf(use.dependency, use.releases) }));
   const byPackage = Map.groupBy(uses, ({ dependency }) => packageName(dependency));
   const rows = [...byPackage].flatMap(([name, ofPackage]) => {
     const hasSeveralLines = new Set(ofPackage.flatMap(({ releases }) => releases.all.at(-1)?.name ?? [])).size > 1;
@@ -51,13 +51,15 @@ export function sourcesInUse(all: readonly Use[]): readonly SourceInUse[] {
       hasSeveralLines && dependency.subdirectory ? `//${dependency.subdirectory}` : "",
     );
     return [...groups].flatMap(([directory, own]): readonly SourceInUse[] => {
-      if (own.every(({ standing }) => standing.newest !== undefined && !standing.hasNewer)) return [];
+      if (own.every(({ versionStatus }) => versionStatus.newest !== undefined && !versionStatus.hasNewer)) return [];
       const newest = own
-        .flatMap(({ standing }) => standing.newest ?? [])
+        .flatMap(({ versionStatus }) => versionStatus.newest ?? [])
         .sort(byVersion)
         .at(-1);
       const kind = own[0]?.dependency.kind === "provider" ? "provider" : "module";
-      const inUse = versionsOf(own.map((use) => ({ ...use, release: use.standing.present ?? use.standing.allowed })));
+      const inUse = versionsOf(
+        own.map((use) => ({ ...use, release: use.versionStatus.present ?? use.versionStatus.allowed })),
+      );
       return [
         {
           source: name + directory,

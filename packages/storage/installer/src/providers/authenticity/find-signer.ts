@@ -1,6 +1,6 @@
 import * as openpgp from "openpgp";
 
-/** The key that made a signature, after the signature and the key's standing have been verified. */
+/** The key that made a signature, after the signature and the key's status have been verified. */
 interface VerifiedSigner {
   readonly kind: "verified";
   readonly key: openpgp.Key;
@@ -43,31 +43,31 @@ async function checkSignature(
 ): Promise<SignerSearch> {
   const [issuer] = key.getKeys(packet.issuerKeyID);
   if (issuer === undefined) return { kind: "unknown" };
-  const primary = await primaryStanding(key);
-  const standing = issuer instanceof openpgp.Subkey ? await subkeyStanding(issuer) : primary;
-  if (primary === undefined || standing === undefined || !maySign(standing.selfSignature)) return { kind: "unknown" };
+  const primary = await primaryStatus(key);
+  const status = issuer instanceof openpgp.Subkey ? await subkeyStatus(issuer) : primary;
+  if (primary === undefined || status === undefined || !maySign(status.selfSignature)) return { kind: "unknown" };
   const [literal] = (await openpgp.createMessage({ binary: data })).packets;
   const type = packet.signatureType === types.text ? types.text : types.binary;
   if (literal === undefined || !(await isValid(packet, issuer.keyPacket, type, literal))) {
     return { kind: "invalid", message: `invalid signature: ${algorithmName(issuer)} verification failure` };
   }
-  if (primary.isRevoked || standing.isRevoked) return { kind: "revoked", message: "signature made by revoked key" };
-  return { kind: "verified", key, hasExpired: hasExpired(key, primary) || hasExpired(issuer, standing) };
+  if (primary.isRevoked || status.isRevoked) return { kind: "revoked", message: "signature made by revoked key" };
+  return { kind: "verified", key, hasExpired: hasExpired(key, primary) || hasExpired(issuer, status) };
 }
 
 /** What a key's owner has certified about it. */
-interface Standing {
+interface KeyStatus {
   readonly selfSignature: openpgp.SignaturePacket;
   readonly isRevoked: boolean;
 }
 
 /** Taken from the primary user ID, preferring one that is not revoked. Undefined if no user ID is certified. */
-async function primaryStanding({
+async function primaryStatus({
   keyPacket: key,
   users,
   revocationSignatures,
-}: openpgp.Key): Promise<Standing | undefined> {
-  const identities: Standing[] = [];
+}: openpgp.Key): Promise<KeyStatus | undefined> {
+  const identities: KeyStatus[] = [];
   for (const user of users.filter(({ userID }) => userID !== null)) {
     const data = { key, userID: user.userID };
     const selfSignature = await newestValid(user.selfCertifications, key, types.certGeneric, data);
@@ -85,7 +85,7 @@ async function primaryStanding({
 }
 
 /** Undefined unless the primary key and the subkey have each signed the binding between them. */
-async function subkeyStanding(subkey: openpgp.Subkey): Promise<Standing | undefined> {
+async function subkeyStatus(subkey: openpgp.Subkey): Promise<KeyStatus | undefined> {
   const key = subkey.mainKey.keyPacket;
   const data = { key, bind: subkey.keyPacket };
   const selfSignature = await newestValid(subkey.bindingSignatures, key, types.subkeyBinding, data);
@@ -127,7 +127,7 @@ function maySign({ keyFlags }: openpgp.SignaturePacket): boolean {
   return keyFlags === null || ((keyFlags[0] ?? 0) & openpgp.enums.keyFlags.signData) !== 0;
 }
 
-function hasExpired(key: openpgp.Key | openpgp.Subkey, { selfSignature }: Standing): boolean {
+function hasExpired(key: openpgp.Key | openpgp.Subkey, { selfSignature }: KeyStatus): boolean {
   const lifetimeSeconds = selfSignature.keyExpirationTime ?? 0;
   return lifetimeSeconds > 0 && key.getCreationTime().getTime() + lifetimeSeconds * 1000 < Date.now();
 }

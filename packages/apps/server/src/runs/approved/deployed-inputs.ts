@@ -13,7 +13,7 @@ export interface RunInputs {
   readonly variables: RunVariables;
 }
 
-export interface StandingInputs extends RunInputs {
+export interface DeployedInputs extends RunInputs {
   /** False if only a part of them has been approved. */
   readonly isApproved: boolean;
 }
@@ -22,7 +22,7 @@ export interface StandingInputs extends RunInputs {
  * The inputs that a workspace's objects come from. They are its approved inputs, unless a targeted apply has used others
  * since: a plan of the approved ones would undo that apply. Undefined if nothing has been applied.
  */
-export async function standingInputs(store: Store, workspace: Workspace): Promise<StandingInputs | undefined> {
+export async function deployedInputs(store: Store, workspace: Workspace): Promise<DeployedInputs | undefined> {
   const approvedRun = await findRun(store, workspace.approvedRunId);
   const approved = approvedRun && (await inputsOfRun(store, approvedRun));
   for (const run of await appliesSince(store, workspace.id, approvedRun)) {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { haveSameValues } from "./standing-inputs.js";
+import { haveSameValues } from "./deployed-inputs.js";
 
 it.each([
   [{ size: "2", name: '"a"' }, { name: '"a"', size: '"2"' }, true],
