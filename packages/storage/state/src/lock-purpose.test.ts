@@ -40,3 +40,15 @@ it.each(texts)("keeps the reason %j as text", (reason) => {
 it("stores no control character of a reason, because Terraform would print it", () => {
   expect(freezeInfo("a\n\u001b[2J", undefined)).toBe("frozen, reason: a\\n\\x1b[2J");
 });
+
+it.each([
+  ['job= actor="" commit=c0ffee', { actor: "", commit: "c0ffee" }],
+  ['actor="a\\x"', { actor: '"a\\x"' }],
+  ["actor=1e3", { actor: "1e3" }],
+])("reads the job in %j, which somebody else has written", (info, want) => {
+  expect(jobInInfo(info)).toStrictEqual(want);
+});
+
+it("takes the whole text for the reason of a freeze that has no label", () => {
+  expect(freezeReason({ operation: "freeze", info: "by hand" })).toBe("by hand");
+});
