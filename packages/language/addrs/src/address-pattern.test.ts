@@ -1,6 +1,6 @@
 import { DiagnosticList } from "@landform/diagnostics";
 import { expect, it } from "vitest";
-import { matchesPattern, patternCoverage } from "./address-pattern.js";
+import { matchedSteps, matchesPattern, patternCoverage, selectsKeys } from "./address-pattern.js";
 import { isPattern, parsePattern } from "./parse-pattern.js";
 import { parseAbsResourceInstance } from "./parse-resource.js";
 import { configResourceOf } from "./resource.js";
@@ -32,6 +32,13 @@ it.each([
   ['t.x["ab"*"ba"]', 't.x["aba"]', false],
   ['t.*["a\\"]"]', 't.x["a\\"]"]', true],
   ['t.x["#"*]', 't.x["#1"]', true],
+  ['t.x["a"*]', 't.x["ba"]', false],
+  ['t.x["a"*]', "t.x[0]", false],
+  ['t.x[*"a"]', 't.x["ab"]', false],
+  ['t.x[*"a"*]', 't.x["ab"]', true],
+  ['t.x[*"c"*]', 't.x["ab"]', false],
+  ['t.x["a"*"a"*]', 't.x["ab"]', false],
+  ['t.x[*"b"*"b"]', 't.x["ab"]', false],
   ["*.web*", 't.x["a.web"]', false],
   ["t.é*", "t.été", true],
   [`${"*a".repeat(40)}*b`, `t.${"a".repeat(200)}`, false],
@@ -50,6 +57,29 @@ it.each([
 ])("%s covers %s of a block with for_each in a module with count", (text, want) => {
   const [pattern, instance] = [parsePattern(text), parseAbsResourceInstance("module.a.t.x")];
   expect(pattern && instance && patternCoverage(pattern, configResourceOf(instance), ["number", "string"])).toBe(want);
+});
+
+it.each([
+  ["t.x*", "all"],
+  ["t.x[*]", "none"],
+  ["t.*[0]", "none"],
+])("%s covers %s of a block without keys", (text, want) => {
+  const [pattern, instance] = [parsePattern(text), parseAbsResourceInstance("t.x")];
+  expect(pattern && instance && patternCoverage(pattern, configResourceOf(instance), [undefined])).toBe(want);
+});
+
+it.each([
+  { text: "module.a*", steps: [1, 1, 0], byKey: false },
+  { text: "*.x", steps: [2, 2, 1], byKey: false },
+  { text: "*.x[*]", steps: [2, 2, 0], byKey: false },
+  { text: "*.x[1]", steps: [0, 2, 0], byKey: true },
+])("$text matches $steps steps of one address after another", ({ text, steps, byKey }) => {
+  const pattern = parsePattern(text) ?? expect.unreachable();
+  const instances = ["module.a.t.x[0]", "module.a.t.x[1]", "t.x"].flatMap(
+    (each) => parseAbsResourceInstance(each) ?? [],
+  );
+  expect(instances.map((instance) => matchedSteps(pattern, instance))).toEqual(steps);
+  expect(selectsKeys(pattern)).toBe(byKey);
 });
 
 it.each(['t.x["*"]', 't.x["\\"*"]', "t.x # all *", "t.x /* one */"])("%s is a plain address", (text) => {

@@ -19,6 +19,7 @@ describe("parseTarget", () => {
 
   it.each([
     ["aws_instance", "The address is incomplete. Write TYPE.NAME, as in aws_instance.web."],
+    ["a b", expect.any(String)],
     ["module", "The module's name is missing. Write module.NAME."],
     ["aws_instance.web.id", 'Only an instance key, such as [0] or ["a"], can follow the resource\'s name.'],
     ["aws_instance.web[0].id", "The address ends at the name or its key. Remove the rest."],
@@ -46,6 +47,9 @@ describe("targetContains", () => {
     ["module.a[1]", "module.a[0].aws_instance.web", false],
     ["module.a.aws_instance.web", 'module.a["k"].aws_instance.web["x"]', false],
     ["module.a", "aws_instance.web", false],
+    ["module.a", "module.b.aws_instance.web", false],
+    ["module.a[1]", "module.a[1].aws_instance.web", true],
+    ["aws_instance.web", "aws_instance.db", false],
   ])("%s contains %s: %s", (target, instance, want) => {
     const parsedTarget = parseTarget(target);
     const parsedInstance = parseAbsResourceInstance(instance);
@@ -60,6 +64,10 @@ describe("namesInState", () => {
     ["module.a.module.b", "module.a[0].module.b[1].module.c.aws_instance.web", true],
     ["module.a[1].module.b", "module.a[0].module.b[1].module.c.aws_instance.web", false],
     ["module.a.aws_instance.web", "module.a[0].aws_instance.web", false],
+    ["module.a[0].module.b", "module.a[0].module.b[1].module.c.aws_instance.web", true],
+    ["module.a.module.b[1]", "module.a[0].module.b[1].module.c.aws_instance.web", true],
+    ["module.a.module.x", "module.a[0].module.b.module.c.aws_instance.web", false],
+    ["aws_instance.web", "module.a.aws_instance.web", false],
   ])("%s stands for %s: %s", (target, instance, want) => {
     const parsedTarget = parseTarget(target);
     const parsedInstance = parseAbsResourceInstance(instance);

@@ -1,14 +1,16 @@
-import { formatAbsResourceInstance, parseTarget } from "@landform/addrs";
+import { configResourceOf, formatAbsResourceInstance, parseAbsResourceInstance, parseTarget } from "@landform/addrs";
 import { invariant } from "@landform/diagnostics";
 import { readStateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { indexState } from "../state-index.js";
 import { tofu } from "../testing/engine-fixture.js";
-import { selectToDestroy } from "./select-to-destroy.js";
+import { neededBy, selectToDestroy } from "./select-to-destroy.js";
 import { TargetSet } from "./target-set.js";
 
 /** Resources `t_t.NAME` by `MODULE NAME`, each with its keys and what it depends on. */
-const objects: Readonly<Record<string, { keys: readonly (number | undefined)[]; after?: readonly string[] }>> = {
+type Objects = Record<string, { keys: readonly (number | undefined)[]; after?: readonly string[]; deposed?: string }>;
+
+const state = stateOf({
   " a": { keys: [0, 1] },
   " b": { keys: [undefined], after: ["t_t.a"] },
   " c": { keys: [0, 1], after: ["t_t.b"] },
@@ -17,17 +19,18 @@ const objects: Readonly<Record<string, { keys: readonly (number | undefined)[]; 
   "module.m[0] y": { keys: [undefined], after: ["module.m.t_t.x", "t_t.d"] },
   "module.m[1] x": { keys: [undefined], after: ["t_t.d"] },
   "module.m[1] y": { keys: [undefined], after: ["module.m.t_t.x", "t_t.d"] },
-  " e": { keys: [undefined], after: ["module.m.t_t.y"] },
-};
+  " e": { keys: [undefined], after: ["module.m.t_t.y", "t_t.gone"] },
+});
 
-const state = (() => {
-  const resources = Object.entries(objects).map(([place, { keys, after = [] }]) => {
+function stateOf(objects: Objects) {
+  const resources = Object.entries(objects).map(([place, { keys, after = [], deposed }]) => {
     const [module = "", name = ""] = place.split(" ");
     const instances = keys.map((key) => ({
       ...(key !== undefined && { index_key: key }),
       schema_version: 0,
       attributes: {},
       dependencies: after,
+      deposed,
     }));
     const provider = 'provider["example.com/a/b"]';
     return { ...(module !== "" && { module }), mode: "managed", type: "t_t", name, provider, instances };
@@ -36,18 +39,19 @@ const state = (() => {
   const { value } = readStateFile(Buffer.from(text), tofu);
   invariant(value !== undefined, "the state can be read");
   return value.state;
-})();
+}
+
+type Options = { readonly targets?: readonly string[]; readonly excludes?: readonly string[] };
+
+function selectionOf({ targets = [], excludes = [] }: Options) {
+  const parse = (texts: readonly string[]) => new TargetSet(texts.flatMap((text) => parseTarget(text) ?? []));
+  return { targets: parse(targets), excludes: parse(excludes) };
+}
 
 /** The names of what is to be destroyed, without `t_t.`. */
-function destroyed(options: { readonly targets?: readonly string[]; readonly excludes?: readonly string[] }): string {
-  const parse = (texts: readonly string[] = []) =>
-    texts.map((text) => parseTarget(text)).filter((t) => t !== undefined);
-  const selection = {
-    targets: new TargetSet(parse(options.targets)),
-    excludes: new TargetSet(parse(options.excludes)),
-  };
-  const { includes } = selectToDestroy(selection, indexState(state));
-  const addresses = [...state.resources.values()].flatMap((resource) =>
+function destroyed(options: Options, from = state): string {
+  const { includes } = selectToDestroy(selectionOf(options), indexState(from));
+  const addresses = [...from.resources.values()].flatMap((resource) =>
     [...resource.instances.keys()].map((key) => ({ ...resource, key })),
   );
   return addresses.filter(includes).map(formatAbsResourceInstance).join(" ").replaceAll("t_t.", "");
@@ -68,4 +72,31 @@ describe("selectToDestroy", () => {
   ])("targets $targets, excludes $excludes", ({ want, ...options }) => {
     expect(destroyed(options)).toBe(want);
   });
+
+  it.each([
+    { target: "t_t.a[0]", block: "t_t.a", want: true },
+    { target: "t_t.b", block: "t_t.a", want: false },
+    { target: "module.m[1]", block: "module.m.t_t.x", want: true },
+    { target: "t_t.gone", block: "t_t.gone", want: false },
+  ])("$target concerns $block: $want", ({ target, block, want }) => {
+    const { concerns } = selectToDestroy(selectionOf({ targets: [target] }), indexState(state));
+    expect(concerns(configResourceOf(parseAbsResourceInstance(block) ?? expect.unreachable()))).toBe(want);
+  });
+
+  it("follows the dependencies of a deposed object", () => {
+    const deposed = stateOf({
+      " a": { keys: [undefined] },
+      " b": { keys: [undefined], after: ["t_t.a"], deposed: "00000001" },
+    });
+    expect(destroyed({ targets: ["t_t.a"] }, deposed)).toBe("a b");
+  });
+
+  it("ends at a cycle of dependencies", () => {
+    const cycle = stateOf({ " a": { keys: [0, 1], after: ["t_t.b"] }, " b": { keys: [undefined], after: ["t_t.a"] } });
+    expect(destroyed({ targets: ["t_t.a[0]"] }, cycle)).toBe("a[0] a[1] b");
+  });
+});
+
+it("neededBy follows dependencies through other resources", () => {
+  expect(neededBy([state.resources.get("t_t.c")], indexState(state))).toEqual(new Set(["t_t.b", "t_t.a"]));
 });

@@ -39,3 +39,16 @@ it.each([
   const instance = instances.find((each) => formatTarget(each) === block) ?? expect.unreachable();
   expect(new TargetSet([parsed(target)]).concerns(configResourceOf(instance))).toBe(want);
 });
+
+it.each([
+  { target: "t.x", block: "t.x", want: true },
+  { target: "t.x[0]", block: "t.x", want: false },
+  { target: "module.a", block: "module.a.module.b.t.x", want: true },
+  { target: "module.a.module.b", block: "module.a.module.b.t.x", want: true },
+  { target: "module.a[0].module.b", block: "module.a.module.b.t.x", want: false },
+  { target: "module.a[0].t.x", block: "module.a.t.x", want: false },
+  { target: "module.a", block: "t.x", want: false },
+])("$target covers all instances of $block: $want", ({ target, block, want }) => {
+  const instance = instances.find((each) => formatTarget(each) === block) ?? expect.unreachable();
+  expect(new TargetSet([parsed(target)]).covers(configResourceOf(instance))).toBe(want);
+});
