@@ -20,6 +20,8 @@ it.each([
   { root: removed(resource, false) + removed(module, true), inTofu: true, inTerraform: false },
   { root: removed(resource, true) + removed(resource, false), inTofu: false, inTerraform: true },
   { root: removed(module, true), child: removed("module.n", false), inTofu: false, inTerraform: false },
+  { root: removed(module, true) + removed(module, false), inTofu: false, inTerraform: true },
+  { root: removed(resource, true), child: removed("module.n.test_object.a", false), inTofu: false, inTerraform: true },
 ])("chooses among overlapping blocks: $root", async ({ root, child, inTofu, inTerraform }) => {
   const blocks = await blocksIn(root, child);
   expect(removalOf(blocks, address, tofu)?.destroy).toBe(inTofu);
