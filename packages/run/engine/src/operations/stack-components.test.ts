@@ -1,59 +1,24 @@
-import { hasErrors } from "@landform/diagnostics";
-import { dialects } from "@landform/dialect";
-import { emptyState } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { applied, contextFor, formatDiagnostics, planRequest } from "../testing/engine-fixture.js";
+import {
+  after,
+  component,
+  deployment,
+  dialect,
+  filesOf,
+  forgets,
+  from,
+  keyed,
+  object,
+  output,
+  removed,
+} from "../testing/stack-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
-import { apply } from "./apply.js";
 import { plan } from "./plan.js";
 import { validate } from "./validate.js";
 
-const dialect = dialects["terraform-1.15"];
-const header = 'required_providers {\n test = { source = "hashicorp/test" }\n}\nprovider "test" "main" {}\n';
-const uses = (name, provider = "main") => `source = "./${name}"\nproviders = { test = provider.test.${provider} }`;
-const component = (name, lines = "", provider = "main") =>
-  `component "${name}" {\n${uses(name, provider)}\n${lines}\n}\n`;
-const removed = (from, lines = "") => `removed {\nfrom = component.${from}\n${uses(from.split("[")[0])}\n${lines}\n}\n`;
-const object = (name, lines = "") => `resource "test_object" "${name}" {\nname = "${name}\${var.key}"\n${lines}\n}\n`;
-const output = (value) => `output "value" { value = ${value} }\n`;
-const after = (name) => `depends_on = [test_object.${name}]`;
-const from = (name) => `inputs = { value = component.${name}.value }`;
-const keyed = (...keys) => `for_each = toset(${JSON.stringify(keys)})\ninputs = { key = "-\${each.key}" }`;
 const createsFirst = "lifecycle { create_before_destroy = true }";
-const forgets = "lifecycle { destroy = false }";
 const destroy = { mode: "destroy" };
-
-function filesOf(stack, modules) {
-  const inputs = 'variable "key" { default = "" }\nvariable "value" { default = "" }\n';
-  const files = Object.entries(modules).map(([name, code]) =>
-    name.includes(".") ? [name, code] : [`${name}/main.tf`, inputs + code],
-  );
-  return { "main.tfcomponent.hcl": header + stack, ...Object.fromEntries(files) };
-}
-
-/** Each call applies a Stack to the same state. The result has the cloud's log for each round, and then the errors. */
-function deployment() {
-  const cloud = new TestCloud();
-  let state = emptyState;
-  const run = async (stack, modules, request = {}) => {
-    const context = await contextFor(filesOf(stack, modules), cloud, dialect);
-    const lines = [];
-    for (let isDone = false; !isDone && lines.length < 5;) {
-      const planning = await plan(context, { ...planRequest, allowDeferral: true, priorState: state, ...request });
-      let { diagnostics } = planning;
-      if (!hasErrors(diagnostics)) {
-        const start = cloud.log.length;
-        ({ state, diagnostics } = await apply(context, { plan: planning.value, variables: new Map() }));
-        lines.push(cloud.log.slice(start).join(", "));
-      }
-      lines.push(...diagnostics.flatMap(({ severity, summary }) => (severity === "error" ? summary : [])));
-      isDone = hasErrors(diagnostics) || planning.value.deferred.length === 0;
-    }
-    return lines;
-  };
-  return { run, cloud, stored: () => [...state.resources.keys()].sort() };
-}
-
 const chain = component("base") + component("app", from("base"));
 const base = (version) =>
   object("a", `fixed = ${version}`) + object("b", after("a")) + object("c", after("b")) + output('"x"');
