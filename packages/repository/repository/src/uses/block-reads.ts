@@ -149,7 +149,7 @@ function bodyReads(body: Body | undefined, scope: FlowScope): readonly Flow[] {
     ...attributes.flatMap(({ name, expression }) => {
       if (expression.kind !== "json") return flowOf(expression, scope);
       if (name === "dynamic") return blocksOf(body, name, 1).flatMap((block) => dynamicReads(block, scope));
-      return hasDynamicBlock(expression.json) ? bodyReads(jsonBody(expression.json), scope) : flowOf(expression, scope);
+      return jsonReads(expression.json, scope);
     }),
     ...blocks.flatMap((block) =>
       block.type === "dynamic" ? dynamicReads(block, scope) : bodyReads(block.body, scope),
@@ -168,7 +168,16 @@ function dynamicReads(block: Block, outer: FlowScope): readonly Flow[] {
   ];
 }
 
-/** Without a schema, a nested block in JSON syntax looks like an object. Only a `dynamic` block in it makes a difference. */
+/**
+ * Without a schema, a nested block in JSON syntax looks like an object, and several look like an array. Only a `dynamic`
+ * block in them makes a difference.
+ */
+function jsonReads(json: JsonNode, scope: FlowScope): readonly Flow[] {
+  if (!hasDynamicBlock(json)) return [flowOf({ kind: "json", json, range: json.range }, scope)];
+  if (json.kind === "array") return json.elements.flatMap((element) => jsonReads(element, scope));
+  return bodyReads(jsonBody(json), scope);
+}
+
 function hasDynamicBlock(node: JsonNode): boolean {
   if (node.kind === "array") return node.elements.some(hasDynamicBlock);
   return node.kind === "object" && node.members.some(({ name, value }) => name === "dynamic" || hasDynamicBlock(value));
