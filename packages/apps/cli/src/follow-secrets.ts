@@ -1,4 +1,4 @@
-import { findUnreadSecrets, type Project, type ProjectPlan, readsOtherStates } from "@landform/project";
+import { findUnreadSecrets, mayReceiveSecrets, type Project, type ProjectPlan } from "@landform/project";
 import { isReadOnlyMode } from "@landform/system";
 
 /** A root that reads other states conceals their sensitive outputs, as it does with `-all`. */
@@ -21,6 +21,6 @@ export async function followingSavedSecrets(project: Project, plan: ProjectPlan)
 }
 
 /** An edit may have removed the last remote state, whose secrets are still in this root's state. */
-function mayHaveSecrets({ env, root }: Project): boolean {
-  return isReadOnlyMode(env) || readsOtherStates(root);
+function mayHaveSecrets(project: Project): boolean {
+  return isReadOnlyMode(project.env) || mayReceiveSecrets(project);
 }

@@ -31,7 +31,10 @@ export interface RootSettings {
   readonly backendFiles?: readonly string[];
   /** The root's `-backend-config` arguments, each as `NAME=VALUE`. */
   readonly backendArguments?: readonly string[];
+  /** Without marks. */
   readonly variables?: ReadonlyMap<string, Value>;
+  /** Those of `variables` that the roots file makes sensitive, with their marks. */
+  readonly sensitiveVariables?: ReadonlyMap<string, Value>;
   /** The expressions of the `variables` arguments that apply to the root, in rising precedence. */
   readonly variableExpressions?: readonly Expression[];
   /** The roots that this one does not wait for, although it reads their state or is ordered after them. */

@@ -45,6 +45,7 @@ import { parseReattachedProviders } from "./providers/reattach-providers.js";
 import { createProviderResolver } from "./providers/resolve-provider.js";
 import { sourceProviders } from "./providers/source-providers.js";
 import { listRoot } from "./root-listing.js";
+import { sensitiveInputsOf } from "./variable-option.js";
 
 /**
  * Load the configuration in a directory. After errors the project is partial: check the diagnostics before using it.
@@ -135,6 +136,9 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     cliConfig,
     locks,
   });
+  const { variables: declared } = loaded.value.root.module;
+  const sensitiveInputs = new Map([...sensitiveInputsOf(options.variables)].filter(([name]) => declared.has(name)));
+  options.otherStates?.onSensitiveInputs?.(sensitiveInputs);
   const value: Project = {
     ...loaded.value,
     ...(deployment && { deployment, root: withServiceInputsRequired(loaded.value.root, deployment) }),
@@ -185,6 +189,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     showSensitive: options.showSensitive === true,
     onNotice,
     ...(options.otherStates && { otherStates: options.otherStates }),
+    ...(sensitiveInputs.size > 0 && { sensitiveInputs }),
     ownMarks: {},
     stateReads,
     lookup: sourceLookup(

@@ -1,6 +1,7 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import type { IsNewlyMarked } from "@landform/analysis";
 import type { ModuleNode } from "@landform/config";
+import type { Value } from "@landform/cty";
 import type { OperationContext } from "@landform/engine";
 import type { Plan, RootRecord } from "@landform/plan";
 import type { State, StateFile } from "@landform/state";
@@ -10,6 +11,8 @@ export interface OtherStates extends NonNullable<OperationContext["otherStates"]
   readonly marks?: StateMarks;
   /** The state behind this data source is not known. Without a current record, `completeRead` then conceals all its outputs. */
   readonly onUnread?: (instance: AbsResourceInstance) => void;
+  /** Conceal the root variables that get these marked values. */
+  readonly onSensitiveInputs?: (inputs: ReadonlyMap<string, Value>) => void;
 }
 
 /** The outputs that each `terraform_remote_state` has last read, by its address. */
@@ -74,8 +77,13 @@ export function marksOf({ otherStates, ownMarks }: MarkedProject): StateMarks | 
   return otherStates?.marks ?? ownMarks?.current;
 }
 
+/** Whether a secret can enter a root from outside its code, so that it needs `otherStates` even if it runs alone. */
+export function mayReceiveSecrets(project: { readonly root: ModuleNode; readonly sensitiveInputs?: unknown }): boolean {
+  return project.sensitiveInputs !== undefined || readsOtherStates(project.root);
+}
+
 /** Whether any module has a `terraform_remote_state`. */
-export function readsOtherStates({ module, children }: ModuleNode): boolean {
+function readsOtherStates({ module, children }: ModuleNode): boolean {
   const isReader = ({ type }: { readonly type: string }): boolean => type === "terraform_remote_state";
   return [...module.dataResources.values()].some(isReader) || [...children.values()].some(readsOtherStates);
 }

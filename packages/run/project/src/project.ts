@@ -25,6 +25,8 @@ export interface Project extends ProjectEnvironment, ProjectConfig {
   readonly encryption: FindEncryption;
   /** Set for one of many roots, which takes values from the others. */
   readonly otherStates?: OtherStates;
+  /** The marked values that the roots file gives to declared variables. Only `otherStates` can conceal them. */
+  readonly sensitiveInputs?: ReadonlyMap<string, Value>;
   readonly ownMarks?: NonNullable<MarkedProject["ownMarks"]>;
   readonly stateReads: StateReads;
   /** The project is that of a saved plan which was made with `recovery = false`. */

@@ -1,4 +1,5 @@
 import type { VariableConfig } from "@landform/config";
+import type { Value } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 
 /** One `-var` or `-var-file`. Later options override earlier ones. */
@@ -11,7 +12,14 @@ export type VariableOption =
       readonly content?: Uint8Array;
       /** For generated content: where the user has written the values, by the names of their variables. */
       readonly places?: ReadonlyMap<string, SourceRange>;
+      /** For generated content: the values that are sensitive where the user has written them, with their marks. */
+      readonly secrets?: ReadonlyMap<string, Value>;
     };
+
+/** The values that `options` give as secrets, with their marks, by the names of their variables. */
+export function sensitiveInputsOf(options: readonly VariableOption[] = []): ReadonlyMap<string, Value> {
+  return new Map(options.flatMap((option) => (option.kind === "file" ? [...(option.secrets ?? [])] : [])));
+}
 
 /** Ask the user for the value of a root variable, as text; `undefined` when there is no answer. */
 export type AskVariable = (variable: VariableConfig) => Promise<string | undefined>;

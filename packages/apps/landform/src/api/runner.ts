@@ -10,12 +10,12 @@ import {
   editProblems,
   initProject,
   lacksEmbeddedLocks,
+  mayReceiveSecrets,
   needsInit,
   openProject,
   type Project,
   type ProjectOptions,
   type RunSettings,
-  readsOtherStates,
   type StateAccess,
   type StateOperation,
   type StateOptions,
@@ -271,7 +271,7 @@ function hasProvisioners({ module, children }: ModuleNode): boolean {
 
 /** A root that reads other states conceals their sensitive outputs, as it does on the command line. */
 async function followingSecrets(project: Project): Promise<Project> {
-  if (project.otherStates !== undefined || !readsOtherStates(project.root)) return project;
+  if (project.otherStates !== undefined || !mayReceiveSecrets(project)) return project;
   const { withCrossRootSecretsMasked } = await import("@landform/multi-root/other-states");
   return withCrossRootSecretsMasked(project, []);
 }

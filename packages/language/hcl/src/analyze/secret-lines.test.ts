@@ -13,6 +13,8 @@ it.each([
   { file: "a.tfvars", text: 'open = 1\npw "x"', want: [2] },
   { file: "a.json", text: '{"open": x, "pin": "1"}', want: [1] },
   { file: "a.tftest.hcl", text: 'variables {\n  pw = "x"\n}\nc = var.pw == 1', want: [2] },
+  { file: "landform.roots.hcl", text: 'a = 1\nb = sensitive({\n  c = ")"\n})\nd = 1', want: [2, 3, 4] },
+  { file: "landform.roots.hcl", text: 'locals {\n  a = "x"\n}\nb = sensitive(local.a)\nc = 1', want: [2, 4] },
   { file: "s3.tfbackend", text: 'bucket = "b"\nsecret_key = "x', want: [2] },
   { file: "a.tf", text: 'variable "a" {\n  default = [\n"x\\q"]\n  sensitive = true\n}', want: [2, 3] },
   { file: "a.tf", text: 'variable "a" {\n  default = "x\\q"\n}', want: [] },

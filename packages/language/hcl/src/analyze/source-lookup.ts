@@ -39,26 +39,36 @@ function secretLines(text: string, filename: string, sources: ReadonlyMap<string
       variables.set(name, isSecret || variables.get(name) === true);
     }
   }
-  if (!isDeploymentFile(filename)) return assignedSecretLines(text, variables);
-  const texts = [...sources].flatMap(([other, source]) => (isDeploymentFile(other) ? textOf(source) : []));
+  if (!isSettingsFile(filename)) return assignedSecretLines(text, variables);
+  const texts = [...sources].flatMap(([other, source]) => (isSettingsFile(other) ? textOf(source) : []));
   addSecretLocals(texts, variables);
-  return deploymentSecretLines(text, variables);
+  return settingsSecretLines(text, variables);
 }
 
-function isDeploymentFile(filename: string): boolean {
-  return /\.tfdeploy\.(?:hcl|json)$/.test(filename);
+/** A deployment file or the roots file. Both give values to variables, and can call `sensitive`. */
+function isSettingsFile(filename: string): boolean {
+  return /(?:\.tfdeploy\.(?:hcl|json)|(?:^|[\\/])landform\.roots\.hcl)$/.test(filename);
 }
 
-function deploymentSecretLines(text: string, isSecret: ReadonlyMap<string, boolean>): readonly number[] {
+function settingsSecretLines(text: string, isSecret: ReadonlyMap<string, boolean>): readonly number[] {
   const assigned = new Set(assignedSecretLines(text, isSecret));
-  return text.split("\n").flatMap((line, at) => (assigned.has(at + 1) || /\bsensitive\(/.test(line) ? at + 1 : []));
+  // A call of `sensitive` lasts until its parenthesis is closed.
+  let depth = 0;
+  return text.split("\n").flatMap((line, at) => {
+    const start = depth > 0 ? 0 : line.search(/\bsensitive\(/);
+    if (start >= 0) {
+      const code = line.slice(start).replaceAll(/"(?:[^"\\]|\\.)*"/g, "");
+      depth = Math.max(0, depth + code.split("(").length - code.split(")").length);
+    }
+    return start >= 0 || assigned.has(at + 1) ? at + 1 : [];
+  });
 }
 
-/** Add the local values that the secrets in a Stack's deployment files are made from. */
+/** Add the local values that the secrets in these files are made from. */
 function addSecretLocals(texts: readonly string[], isSecret: Map<string, boolean>): void {
   const used = texts.flatMap((text) => {
     const lines = text.split("\n");
-    return deploymentSecretLines(text, isSecret).flatMap((at) => lines[at - 1]?.match(/(?<=\blocal\.)[\w-]+/g) ?? []);
+    return settingsSecretLines(text, isSecret).flatMap((at) => lines[at - 1]?.match(/(?<=\blocal\.)[\w-]+/g) ?? []);
   });
   const added = used.filter((name) => isSecret.get(name) !== true);
   for (const name of added) isSecret.set(name, true);

@@ -18,13 +18,16 @@ import { givenOutputsIn } from "./given-outputs.js";
 import { linkedSources } from "./linked-sources.js";
 import { blockOf, describeSecretOrigin, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
 import { recordedLinks } from "./saved-links.js";
+import { hasPlainKeys } from "./secret-parts.js";
 
 /**
  * Make a project mask the secrets that `links` bring in from other roots. They get the mark "concealed", which
  * propagates through expressions but is not saved in the state. The run adds to `links` as it reads data sources.
  */
 export function withCrossRootSecretsMasked(project: Project, links: RootLink[], given?: GivenSecrets): Project {
-  return { ...project, otherStates: createSecretMaskingHooks(links, project.stateReads, given) };
+  const otherStates = createSecretMaskingHooks(links, project.stateReads, given);
+  if (project.sensitiveInputs) otherStates.onSensitiveInputs?.(project.sensitiveInputs);
+  return { ...project, otherStates };
 }
 
 /** Make a project mask the secrets of other roots that its saved plan has masked. */
@@ -76,6 +79,12 @@ function createSecretMaskingHooks(links: RootLink[], reads: StateReads, given?: 
       );
       // The run has read a linked root's state through that root's own backend, or has already noted that it cannot.
       if (!isLinked && !isUnread(address)) links.push({ kind: "remoteState", root: "", address, isUnread: true });
+    },
+    onSensitiveInputs(inputs) {
+      // An `input` block overrides the roots file's value, and has its own link.
+      for (const [variable, value] of inputs)
+        if (!links.some((link) => link.kind === "variable" && link.variable === variable))
+          links.push(linkForSecretVariable(variable, hasPlainKeys(value)));
     },
     secrets: () => receivedSecrets(links),
     completeRead(instance, result) {

@@ -1,11 +1,12 @@
 import { parseVariablesFile } from "@landform/config";
-import { containsMark, type Value, walkValue, withoutMarks } from "@landform/cty";
+import { containsMark, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
 import { textsIn } from "@landform/plan";
 import { type GeneratedFile, membersOf, type Unit, type UnitSettings } from "@landform/terragrunt";
 import type { RootLink } from "../roots-plan.js";
 import { linkForSecretVariable } from "../secrets/received-secrets.js";
+import { hasPlainKeys, secretParts } from "../secrets/secret-parts.js";
 
 /**
  * Find the variables that receive a secret, and the dependencies that have one. The results name no source root, because a
@@ -18,7 +19,7 @@ export function linksForSecretInputs(unit: Unit): RootLink[] {
   const others = assigned.flatMap(([name, text]) => (texts.some((secret) => text.includes(secret)) ? name : []));
   const variables = [...new Set([...inputs, ...others])].map((variable) => {
     const input = unit.inputs?.get(variable);
-    return linkForSecretVariable(variable, input !== undefined && !secretParts(input).some(isNonEmptyMapOrObject));
+    return linkForSecretVariable(variable, input !== undefined && hasPlainKeys(input));
   });
   return [...variables, ...unit.secrets.flatMap(dependencyLinks)];
 }
@@ -43,19 +44,6 @@ export function secretsInSettings({ settings, secrets }: Unit): readonly string[
   ];
   const texts = secrets.flatMap(secretParts).flatMap(textsIn);
   return texts.filter((text) => text !== "" && written.some((each) => each.includes(text)));
-}
-
-function secretParts(value: Value): readonly Value[] {
-  const parts: Value[] = [];
-  walkValue(value, (_, part) => {
-    if (part.marks.has("sensitive")) parts.push(part);
-    return !part.marks.has("sensitive");
-  });
-  return parts;
-}
-
-function isNonEmptyMapOrObject(part: Value): boolean {
-  return (membersOf(withoutMarks(part).value)?.size ?? 0) > 0;
 }
 
 /** A variable's name, and one string that is part of its value. */

@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Environment } from "@landform/analysis";
-import { dynamicUnknown } from "@landform/cty";
+import { conceal, dynamicUnknown } from "@landform/cty";
 import { namesIn, rangeWithCanonicalPath, undefinedOnError } from "../file-reader.js";
 import type { RootSettings } from "../root.js";
 import {
@@ -38,6 +38,9 @@ export function createRunForRoot({ name, origin, module, settings, listed }: Pla
       // A variable file that is missing from this checkout, such as one with secrets, could set any variable.
       const fromFiles = read.map((file) => (file ? fileSource(file) : { values: [], isOpen: true }));
       const own = new Map([...(settings.variables ?? [])].map(([variable, value]) => [variable, { value }]));
+      for (const [variable, { value }] of own)
+        if (settings.sensitiveVariables?.has(variable))
+          own.set(variable, { value: conceal(value, `the secret in var.${variable}`) });
       const wired = settings.inputs.map(
         ({ variable, range }) =>
           [

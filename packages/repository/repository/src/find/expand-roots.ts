@@ -1,5 +1,5 @@
 import path from "node:path";
-import { asMap, asString, objectValue, stringValue, type Value } from "@landform/cty";
+import { asString, containsMark, objectValue, stringValue, type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import { type Attribute, formatValue, isValidIdentifier, type Scope } from "@landform/hcl";
 import { isWorkspaceName } from "@landform/project";
@@ -11,7 +11,7 @@ import {
   settingsOfDeployment,
 } from "./deployments/deployment-roots.js";
 import type { StackDeployments } from "./deployments/read-deployments.js";
-import { isMapOrObject, isTrue, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
+import { isMapOrObject, isTrue, markedMembers, markedValue, membersOf, textOf, textsOf } from "./literal-values.js";
 import { isAtOrBelow, matchesPattern, matchesRoot } from "./path-patterns.js";
 import { createScopeFactory, type RootBlock, type RootsFile, rootName, rootsFileName } from "./roots-file.js";
 import { baseOfStage } from "./stage-base.js";
@@ -191,9 +191,10 @@ function settingsOfEnvironments(
   // A mistake that concerns only stages must not stop the declared environments.
   const sample = (name: string) => settingsFor(name, valueOfStage(name, patterns), new DiagnosticList());
   for (const name of new Set(requested)) {
-    const value = valueOfStage(name, patterns);
-    if (value === undefined || declared.has(name)) continue;
-    const settings = settingsFor(name, value, diags);
+    const marked = valueOfStage(name, patterns);
+    if (marked === undefined || declared.has(name)) continue;
+    const settings = settingsFor(name, marked, diags);
+    const { value } = withoutMarksDeep(marked);
     if ([...all, sample(name + sampleSuffix)].some((other) => hasSameStateSettings(settings, other))) {
       const label = `${directory}@${patterns.find(({ prefix }) => name.startsWith(prefix))?.prefix}*`;
       const detail = `The stage ${name} would share its state with an environment or another stage. Use all of each.key in workspace or backend_config. Do so in a block root "${label}" at the end of the file, so that the environments keep their states.`;
@@ -203,7 +204,7 @@ function settingsOfEnvironments(
       const detail = `${directory} has no environment "${unknown}". Name only these: ${[...declared.keys()].join(", ")}.`;
       diags.add(rootError("Invalid compare_stages_with argument", detail, settings.range));
     }
-    const base = baseOfStage(value, settings, declared, all);
+    const base = baseOfStage(value, settings, unmarked(declared), all);
     const isName = value.kind === "known" && value.type.kind === "string";
     all.push({ ...settings, isStage: true, base, ...(isName && { borrowsFrom: asString(value) }) });
   }
@@ -217,6 +218,10 @@ function settingsOfEnvironments(
     };
   });
   return all.map((settings) => ({ ...settings, stages }));
+}
+
+function unmarked(values: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> {
+  return new Map(Array.from(values, ([name, value]) => [name, withoutMarksDeep(value).value]));
 }
 
 function objectValueOf(members: Readonly<Record<string, Value>>): Value {
@@ -261,10 +266,10 @@ function environmentsOf(
 
 /** Evaluate a `for_each` argument. Undefined for null, which makes the directory a single root, and after an error. */
 function elementsOf(attribute: Attribute, scope: Scope, diags: DiagnosticSink): ReadonlyMap<string, Value> | undefined {
-  const value = knownValue(attribute, scope, diags);
+  const value = markedValue(attribute, scope, diags);
   if (value === undefined || value.kind === "null") return undefined;
   const elements = isMapOrObject(value)
-    ? [...asMap(value)]
+    ? [...markedMembers(value)]
     : textsOf(attribute, scope, diags)?.map((key) => [key, stringValue(key)] as const);
   return elements && new Map(elements.filter(([key]) => isEnvironmentName(key, attribute.expression.range, diags)));
 }
@@ -301,17 +306,20 @@ function decodeSettings(blocks: readonly RootBlock[], scope: Scope, diags: Diagn
     );
   const inputs = new Map(blocks.flatMap((block) => [...block.inputs]));
   const range = blocks.at(-1)?.range;
+  const backendConfig = unmarked(members("backend_config"));
+  const variables = members("variables");
   return {
     ...(workspace !== undefined && { workspace }),
     separateFiles: isTrue(all("separate_files").at(-1), scope, diags),
     ...(all("reads").length > 0 && { reads: all("reads").flatMap((each) => textsOf(each, scope, diags) ?? []) }),
     ...(all("compare_stages_with").length > 0 && { comparedWith: last("compare_stages_with") }),
     backendFiles: last("backend_files"),
-    backendArguments: [...members("backend_config")]
+    backendArguments: [...backendConfig]
       .filter(([, value]) => value.kind !== "null")
       .map(([name, value]) => `${name}=${value.type.kind === "string" ? asString(value) : formatValue(value)}`),
     variableFiles: last("var_files"),
-    variables: members("variables"),
+    variables: unmarked(variables),
+    sensitiveVariables: new Map([...variables].filter(([, value]) => containsMark(value, "sensitive"))),
     variableExpressions: all("variables").map(({ expression }) => expression),
     dependsOn: names("depends_on"),
     ignored: names("ignore_dependencies"),

@@ -13,6 +13,8 @@ import {
   string,
   type Type,
   type Value,
+  withMarks,
+  withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -44,25 +46,32 @@ export function isTrue(attribute: Attribute | undefined, scope: Scope, diags: Di
   return value !== undefined && asBool(value);
 }
 
+/** Each member keeps its marks, and gets those of the object. */
 export function membersOf(
   attribute: Attribute,
   scope: Scope,
   diags: DiagnosticSink,
 ): ReadonlyMap<string, Value> | undefined {
-  const value = knownValue(attribute, scope, diags);
-  return (
-    value &&
-    (isMapOrObject(value) ? asMap(value) : reportInvalid(attribute, "an object, such as { name = value }", diags))
-  );
+  const value = markedValue(attribute, scope, diags);
+  if (value === undefined) return undefined;
+  return isMapOrObject(value)
+    ? markedMembers(value)
+    : reportInvalid(attribute, "an object, such as { name = value }", diags);
+}
+
+export function markedMembers(object: Value): ReadonlyMap<string, Value> {
+  const { value, marks } = withoutMarks(object);
+  return new Map(Array.from(asMap(value), ([name, member]) => [name, withMarks(member, marks)]));
 }
 
 export function isMapOrObject(value: Value): boolean {
   return value.kind === "known" && (value.type.kind === "object" || value.type.kind === "map");
 }
 
-export function knownValue(attribute: Attribute, scope: Scope | undefined, diags: DiagnosticSink): Value | undefined {
+/** The value with its marks, so that a secret is still one when it reaches a variable. */
+export function markedValue(attribute: Attribute, scope: Scope | undefined, diags: DiagnosticSink): Value | undefined {
   const found = new DiagnosticList();
-  const { value } = withoutMarksDeep(evaluate(attribute.expression, scope, found));
+  const value = evaluate(attribute.expression, scope, found);
   for (const diagnostic of found.items) diags.add(diagnostic);
   if (found.hasErrors) return undefined;
   return isWhollyKnown(value) ? value : reportInvalid(attribute, "the same in every run", diags);
@@ -74,9 +83,9 @@ function evaluateAsType(
   scope: Scope | undefined,
   diags: DiagnosticSink,
 ): Value | undefined {
-  const given = knownValue(attribute, scope, diags);
+  const given = markedValue(attribute, scope, diags);
   if (given === undefined) return undefined;
-  const value = convert(given, type);
+  const value = convert(withoutMarksDeep(given).value, type);
   if (!isConversionError(value) && value.kind === "known") {
     if (type.kind !== "list" || asList(value).every(({ kind }) => kind === "known")) return value;
   }

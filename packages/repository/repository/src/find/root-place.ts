@@ -28,7 +28,7 @@ export interface RootPlace extends Required<SharedOptions> {
 /** Where a root runs, and with which variables and backend arguments. */
 export async function runSettingsOfRoot(root: DeclaredRoot, options: SharedOptions): Promise<RootPlace> {
   const { instance, workspace, variableFiles, variables, backendFiles = [], backendArguments = [] } = root.settings;
-  const { deployment } = root.settings;
+  const { deployment, sensitiveVariables } = root.settings;
   const directory = path.join(options.directory, pathOf(root));
   const env = instance === undefined && workspace === undefined ? options.env : environmentOf(root, options.env);
   const own = variableFiles.map(
@@ -42,6 +42,7 @@ export async function runSettingsOfRoot(root: DeclaredRoot, options: SharedOptio
       path: `<variables in ${rootsFileName}>`,
       content: Buffer.from(lines.join("")),
       ...places,
+      ...(sensitiveVariables?.size && { secrets: sensitiveVariables }),
     });
   }
   return {

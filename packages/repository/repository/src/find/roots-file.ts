@@ -9,7 +9,7 @@ import { functionAccess } from "@landform/project";
 import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
 import type { RootMove, RootRelocation, RootRemoval, RootRename } from "../root-move.js";
-import { knownValue, textsOf } from "./literal-values.js";
+import { markedValue, textsOf } from "./literal-values.js";
 import { decodeMovedBlock } from "./moved-blocks.js";
 import { functionsRecordingGlobs } from "./record-globs.js";
 import { rootName } from "./root-name.js";
@@ -170,7 +170,7 @@ export function evaluateLocals(
   blocks: readonly Block[],
   scopeWith: ScopeWith,
   diags: DiagnosticSink,
-  evaluateOne = (attribute: Attribute, scope: Scope): Value | undefined => knownValue(attribute, scope, diags),
+  evaluateOne = (attribute: Attribute, scope: Scope): Value | undefined => markedValue(attribute, scope, diags),
 ): ReadonlyMap<string, Value> {
   const declared = new Map<string, Attribute>();
   for (const [name, attribute] of blocks.flatMap(({ body }) => [...justAttributes(body, diags)])) {

@@ -1,9 +1,9 @@
 // A stage is an environment that `on_demand` allows. It exists only for a command that names it.
-import { asMap, stringValue, type Value } from "@landform/cty";
+import { stringValue, type Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Attribute, Scope } from "@landform/hcl";
 import { type RootSettings, rootError } from "../root.js";
-import { isMapOrObject, knownValue, textsOf } from "./literal-values.js";
+import { isMapOrObject, markedMembers, markedValue, textsOf } from "./literal-values.js";
 
 /** One element of `on_demand`, such as `pr-*`. */
 export interface StagePattern {
@@ -24,10 +24,10 @@ export function decodeStagePatterns(
   scope: Scope,
   diags: DiagnosticSink,
 ): readonly StagePattern[] {
-  const given = knownValue(attribute, scope, diags);
+  const given = markedValue(attribute, scope, diags);
   if (given === undefined || given.kind === "null") return [];
   const { range } = attribute.expression;
-  const values = isMapOrObject(given) ? asMap(given) : undefined;
+  const values = isMapOrObject(given) ? markedMembers(given) : undefined;
   const patterns = values ? [...values.keys()] : (textsOf(attribute, scope, diags) ?? []);
   return patterns.flatMap((pattern) => {
     const problem = problemOfPattern(pattern, declared);

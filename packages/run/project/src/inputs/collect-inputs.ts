@@ -73,7 +73,9 @@ function addFile(
   if (content === undefined) return;
   // The library passes its caller's values as a file with a name in angle brackets.
   if (!file.path.startsWith("<")) markAsFallbacks(given);
-  for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) {
+  // No snippet may quote a secret, and the generated text no longer says which lines have one.
+  const sources = file.secrets === undefined ? collect.sources : new Map<string, Uint8Array>();
+  for (const [name, input] of parseVariablesFile(content, file.path, diags, sources)) {
     const range = file.places?.get(name);
     if (range === undefined || input.kind !== "expression") given.set(name, input);
     else {

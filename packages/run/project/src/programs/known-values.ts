@@ -8,6 +8,7 @@ import { referencesIn } from "@landform/lang";
 import { type Declaration, type FindKnown, toJavaScript } from "@landform/typescript-config";
 import { givenInputs } from "../inputs/early-inputs.js";
 import type { ProjectOptions } from "../project-options.js";
+import { sensitiveInputsOf } from "../variable-option.js";
 
 /** Answers the calls of `known` in one program. */
 export interface KnownValues {
@@ -35,7 +36,7 @@ export async function knownValues(
       throw new Error(`var.${name} is not declared. Declare it before this line, or in an HCL file.`);
     if (variable.sensitive || variable.ephemeral)
       throw new Error(`var.${name} is secret, and known would lose that mark. Use compute.`);
-    if (options.secretVariables?.has(name))
+    if (options.secretVariables?.has(name) || sensitiveInputsOf(options.variables).has(name))
       throw new Error(`var.${name} gets an input which is secret, and known would lose that mark. Use compute.`);
     names.add(name);
     const diags = new DiagnosticList();

@@ -35,6 +35,7 @@ export async function runVariables(
   const values = [...parseInputs(given, withoutRequired(root.module.variables), diags)].filter(([name]) =>
     isExplicit(given.get(name)),
   );
+  if (type === "cloud") reportUnmarkedSecrets(project, diags);
   if (type === "cloud") return new Map(values.map(([name, { value }]) => [name, formatValue(value)]));
   const names = values.map(([name]) => name).join(", ");
   if (names !== "")
@@ -44,6 +45,19 @@ export async function runVariables(
       detail: `The "remote" backend cannot send the values for ${names} with a run. Set them in the workspace or in a *.auto.tfvars file, or use a cloud block.`,
     });
   return new Map();
+}
+
+/** A value reaches the server without its marks, so only the declaration can keep it out of the server's plan. */
+function reportUnmarkedSecrets({ root, sensitiveInputs }: Project, diags: DiagnosticSink): void {
+  for (const { name, sensitive, ephemeral, range } of root.module.variables.values()) {
+    if (sensitive || ephemeral || !sensitiveInputs?.has(name)) continue;
+    diags.add({
+      severity: "error",
+      summary: "Sensitive input for a variable that is not sensitive",
+      detail: `landform.roots.hcl gives var.${name} a sensitive value, which the plan of a remote run would show. Add sensitive = true to the variable.`,
+      subject: range,
+    });
+  }
 }
 
 /**

@@ -17,12 +17,14 @@ export function variableArguments(variables: readonly VariableOption[], temporar
   return Promise.all(variables.map(argumentOf));
 }
 
-/** The texts in the root's sensitive and ephemeral variables. */
+/** The texts in the root's sensitive and ephemeral variables, and in those that get a sensitive value. */
 export async function secretsInVariables(
-  { directory, env, root }: Project,
+  { directory, env, root, sensitiveInputs }: Project,
   options: readonly VariableOption[],
 ): Promise<readonly string[]> {
-  const declared = new Map([...root.module.variables].filter(([, each]) => each.sensitive || each.ephemeral));
+  const declared = new Map(
+    [...root.module.variables].filter(([name, each]) => each.sensitive || each.ephemeral || sensitiveInputs?.has(name)),
+  );
   if (declared.size === 0) return [];
   const { value: given } = await collectInputs({ directory, env, options, sources: new Map() });
   const values = parseInputs(given, declared, new DiagnosticList());
