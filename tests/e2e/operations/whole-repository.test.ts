@@ -50,6 +50,17 @@ describe("lint -all", () => {
     expect(await unusedIn("lint -all -exclude-dir inner")).toEqual([]);
   });
 
+  it("prints a finding that several roots share once, and counts each", async () => {
+    const { run } = setUp({ "a/main.tf": untidy, "b/main.tf": untidy, "c/main.tf": untidy.replace("unused", "idle") });
+    const { stdout } = await run("lint -all", 2);
+    expect(stdout.match(/^Warning: .*required_version/gm)).toHaveLength(1);
+    expect(stdout).toContain("The same finding is in 2 more places:\n  b/main.tf line 1\n  c/main.tf line 1\n");
+    expect(stdout).toContain("The same finding is in 1 more place:\n  b/main.tf line 2\n");
+    expect(stdout).toContain("local.idle");
+    expect(stdout).toContain("\n6 findings.");
+    expect(JSON.parse((await run("lint -all -json", 2)).stdout).diagnostics).toHaveLength(6);
+  });
+
   it("follows units and stacks, and starts no program", async () => {
     const command = 'locals {\n  x = run_cmd("touch", "${get_repo_root()}/ran")\n}\n';
     const { unusedIn, directory } = setUp({

@@ -3,12 +3,14 @@ import { diagnosticDocument, formatJson } from "@landform/json-output";
 import { report } from "../views/report.js";
 import type { ViewContext } from "../views/view-context.js";
 import type { LintResult } from "./lint-pass.js";
+import { mergeSharedFindings } from "./shared-findings.js";
 
 export function showText(context: ViewContext, { findings, problems, fixed, baselines, sources }: LintResult): void {
   const { out, style, width } = context.terminal;
   for (const file of fixed ?? []) out(`Fixed ${escapeLine(file)}\n`);
   for (const { file, count } of baselines) out(`Accepted ${counted(count)} in ${escapeLine(file)}\n`);
-  out(findings.map((finding) => renderDiagnostic(withId(finding), { sources, style, width })).join(""));
+  const messages = mergeSharedFindings(findings);
+  out(messages.map((finding) => renderDiagnostic(withId(finding), { sources, style, width })).join(""));
   report(context, problems, { sources });
   if (findings.length === 0) return;
   if (findings.length > 10) out(`\n${countsByRule(findings)}`);
