@@ -24,6 +24,33 @@ async function users(box, ...argv) {
   return [...new Set(uses.map(nameOf))].map((name) => (certain.has(name) ? name : `${name}?`)).sort();
 }
 
+describe("uses without a root's name", () => {
+  const files = {
+    "landform.roots.hcl": 'root "net" {\n  for_each = ["dev", "prod"]\n  workspace = each.key\n}\n',
+    "net/main.tf": `variable "cidr" {}\nvariable "name" {}\n${taking("vpc", "var.cidr")}`,
+    "app/main.tf": 'variable "name" {}\n',
+    "docs/index.md": "",
+  };
+
+  it("finds the only root that has the address, with all its environments", async () => {
+    const box = repository(files);
+    expect(await ask(box, "var.cidr")).toEqual(await ask(box, "net:var.cidr"));
+    expect(await users(box, "var.cidr")).toEqual(["net@dev:vpc", "net@prod:vpc"]);
+    expect((await box.run(["-chdir=docs", "uses", "var.cidr"])).stdout).toContain("2 blocks use ../net:var.cidr:");
+  });
+
+  it.each([
+    [".", "var.name", "2 roots have var.name. Write one of these instead: app:var.name net:var.name"],
+    [".", "var.cdir", 'No root has var.cdir. Did you mean "var.cidr"?'],
+    [".", "local.none", "No root has local.none. For a value of a called module"],
+    [".", "var[var.a]", "Invalid address"],
+    ["app", "var.cidr", "does not declare var.cidr"],
+  ])("in %s refuses %s", async (directory, address, message) => {
+    const { code, stderr } = await repository(files).run([`-chdir=${directory}`, "uses", "-no-color", address]);
+    expect([code, stderr.replace(/\s+/g, " ")]).toEqual([1, expect.stringContaining(message)]);
+  });
+});
+
 describe("uses within a root", () => {
   const declarations = `variable "key" {}
 resource "terraform_data" "s" { for_each = toset(["a", "b"]) }

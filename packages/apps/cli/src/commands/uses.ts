@@ -5,8 +5,8 @@ import { didYouMean } from "@landform/hcl";
 import { fetchedPackage } from "@landform/multi-root";
 import { openRepository, repositoryTop } from "@landform/repository";
 import type { Picture } from "@landform/repository/picture";
-import { matchesRoot, RootNaming } from "@landform/repository/roots";
-import { type AddressHome, findSourceUses, findUses, isSource } from "@landform/repository/uses";
+import { matchesRoot, pathOf, RootNaming } from "@landform/repository/roots";
+import { type AddressHome, findRootWithAddress, findSourceUses, findUses, isSource } from "@landform/repository/uses";
 import { flag, parseFlags } from "@landform/system";
 import type { Command } from "../command.js";
 import { report } from "../views/report.js";
@@ -55,21 +55,31 @@ export const uses: Command = {
       return 0;
     }
     const instance = context.environment?.instance;
-    const home = homeNamed(root ?? (instance === undefined ? "." : `.@${instance}`), picture, naming);
+    const named = homeNamed(root ?? (instance === undefined ? "." : `.@${instance}`), picture, naming);
+    const searchesRoots = "severity" in named && root === undefined && picture.roots.size > 0;
+    const home = searchesRoots ? await homeOfAddress(address, picture, naming) : named;
     if ("severity" in home) return fail(home);
     const found = await findUses(picture, home, address);
     if ("severity" in found) return fail(found);
-    context.terminal.out(json ? usesDocument({ root: home.name, address }, found, view) : usesText(text, found, view));
+    const subject = searchesRoots ? `${naming.shown(home.name)}:${address}` : text;
+    context.terminal.out(
+      json ? usesDocument({ root: home.name, address }, found, view) : usesText(subject, found, view),
+    );
     return 0;
   },
 };
 
+type NamedHome = AddressHome & { readonly name: string };
+
+/** For a working directory without a configuration: the environments of the only root that has the address. */
+async function homeOfAddress(address: string, picture: Picture, naming: RootNaming): Promise<NamedHome | Diagnostic> {
+  const name = await findRootWithAddress(picture, address, naming);
+  if (typeof name !== "string") return name;
+  return { name, roots: [...picture.roots.values()].filter((root) => pathOf(root) === name).map((root) => root.name) };
+}
+
 /** The roots or the module that a name means: as a path from the working directory, or else from the top. */
-function homeNamed(
-  typed: string,
-  { roots }: Picture,
-  naming: RootNaming,
-): (AddressHome & { name: string }) | Diagnostic {
+function homeNamed(typed: string, { roots }: Picture, naming: RootNaming): NamedHome | Diagnostic {
   const own = naming.inFile(typed.startsWith("@") ? `.${typed}` : typed);
   for (const name of typed === "." ? [own] : [own, typed]) {
     const matching = [...roots.values()].filter((root) => matchesRoot(root, name));
@@ -82,7 +92,7 @@ function homeNamed(
     known.length === 0 ? " The repository has none." : ` The roots are ${abridge(known.map(quoted), 10).join(", ")}.`;
   const detail =
     typed === "."
-      ? `The current directory has no configuration. Write the address as ROOT:ADDRESS.${list}`
+      ? `The current directory has no configuration.${list}`
       : `${quoted(typed)} matches no root.${didYouMean(typed, known) || list}`;
   return { severity: "error", summary: "Root not found", detail };
 }

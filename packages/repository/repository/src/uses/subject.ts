@@ -30,10 +30,7 @@ export function findSubjects(
   node = root.loaded?.project.root,
 ): readonly Subject[] | Diagnostic {
   const steps = stepsOf(node?.module.stackComponents ? address.replace(/^component\./, "module.") : address);
-  if (steps === undefined) {
-    const detail = `${quoted(address)} is no address. Name a resource, module.NAME, var.NAME, local.NAME or output.NAME, with attributes or literal keys after it. For a provider or a module, give its source, such as hashicorp/aws.`;
-    return { severity: "error", summary: "Invalid address", detail };
-  }
+  if (steps === undefined) return notAnAddress(address);
   const [first, name, ...rest] = steps;
   // A unit's source that has not been fetched may declare any output.
   const isUnfetched = root.run !== undefined && root.run.packageDirectory === undefined;
@@ -47,6 +44,16 @@ export function findSubjects(
     ? ""
     : ` The root ${root.source.name} is not read completely, because ${root.gaps[0]}.`;
   return { severity: "error", summary: "Address not found", detail: found + note };
+}
+
+/** An error if `address` could name nothing in any root. */
+export function invalidAddressError(address: string): Diagnostic | undefined {
+  return stepsOf(address) === undefined ? notAnAddress(address) : undefined;
+}
+
+function notAnAddress(address: string): Diagnostic {
+  const detail = `${quoted(address)} is no address. Name a resource, module.NAME, var.NAME, local.NAME or output.NAME, with attributes or literal keys after it. For a provider or a module, give its source, such as hashicorp/aws.`;
+  return { severity: "error", summary: "Invalid address", detail };
 }
 
 function stepsOf(address: string): readonly Step[] | undefined {
