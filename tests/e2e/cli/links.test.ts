@@ -167,6 +167,15 @@ describe("Terraform Stacks", () => {
     expect(result).toEqual(failure("Terraform Stack has no backend"));
   });
 
+  it("lock their providers and show a saved plan without a selected deployment", async () => {
+    const { succeed, write } = directoryWith({ ...stack, "landform.roots.hcl": 'root "stack" { backend = "local" }' });
+    await succeed("landform init -all");
+    await succeed("landform -chdir=stack providers lock");
+    await succeed("landform -root=stack@prod plan -out=saved");
+    write({ "landform.roots.hcl": "" });
+    expect(await succeed("landform -chdir=stack show saved")).toContain("2 to add");
+  });
+
   it("have no roots, and leave the roots beside them alone", async () => {
     const { run, succeed, write } = directoryWith(stack);
     expect(await run("landform plan -all")).toEqual(failure("Stacks"));

@@ -5,7 +5,7 @@ import { isBelowRootsFile } from "./roots-file.js";
 
 const usesState =
   /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|moves|why|query|output|show|taint|untaint|force-unlock|state_.+)$/;
-const usesOnlyPackages = /^(?:types|validate|test)$/;
+const usesOnlyPackages = /^(?:types|validate|test|providers_(?:lock|mirror))$/;
 
 /** The context for a command without `-root` and `-all`, which takes the directory's declared environments into account. Undefined after an error. */
 export async function plainCommandContext(

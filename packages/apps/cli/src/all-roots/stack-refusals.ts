@@ -34,6 +34,8 @@ export function refusalInStack(
   }
   const names = environments.map(({ settings }) => `@${settings.instance}`);
   const [first] = names;
+  // To show a file needs no backend.
+  if (command === "show" && endsInFile(args)) return undefined;
   if (first === undefined) return diags.items[0] ?? noBackendError(directory);
   if (needsNoDeployment(command, args)) return undefined;
   const detail = `This Terraform Stack has the deployments ${abbreviatedNameList(names)}. Select one with -root, as in -root=${shellWord(first)}, or add -all.`;
@@ -43,8 +45,11 @@ export function refusalInStack(
 /** A saved plan says itself which state it is for. */
 function needsNoDeployment(command: string, args: readonly string[]): boolean {
   if (command === "init") return takeSwitch(args, "backend").value === false;
-  const endsInFile = existsSync(takeFlags(args, ["var-file"]).rest.at(-1) ?? "");
-  return withoutState.test(command) || (/^(?:apply|show)$/.test(command) && endsInFile);
+  return withoutState.test(command) || (command === "apply" && endsInFile(args));
+}
+
+function endsInFile(args: readonly string[]): boolean {
+  return existsSync(takeFlags(args, ["var-file"]).rest.at(-1) ?? "");
 }
 
 function noBackendError(directory: string): Diagnostic {
