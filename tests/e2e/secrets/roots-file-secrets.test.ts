@@ -63,8 +63,9 @@ describe("stays hidden", () => {
       "lint -all -json",
       "plan -all -destroy",
     ];
-    for (const line of [...lines, ...views])
-      expect(await run(line, line.startsWith("lint") ? 2 : 0), line).not.toContain(secret);
+    // The list of outputs fails if it hides one that is not declared sensitive.
+    const codes = { "lint -all -json": 2, "-root=app output": 1 };
+    for (const line of [...lines, ...views]) expect(await run(line, codes[line] ?? 0), line).not.toContain(secret);
     expect(readFileSync(path.join(directory, "app/terraform.tfstate"), "utf8")).toContain(secret);
   });
 

@@ -106,11 +106,12 @@ export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup
   };
 }
 
-/** None where the left side is not known, and for what nobody may see again. */
+/** None where the left side is not known, for what nobody may see again, and for a secret that JSON does not mark. */
 export function differenceDocument({ compared = [undefined, undefined] }: Diagnostic): DifferenceDocument | undefined {
   const [before, after] = compared;
   if (!isValue(before) || !isValue(after) || !isWhollyKnown(before)) return undefined;
-  if (containsMark(before, "ephemeral") || containsMark(after, "ephemeral")) return undefined;
+  if ([before, after].some((side) => containsMark(side, "ephemeral") || containsMark(side, "concealed")))
+    return undefined;
   return {
     before: valueJson(before) ?? null,
     after: valueJson(after) ?? null,
