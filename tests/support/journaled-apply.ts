@@ -99,6 +99,8 @@ export async function startApply(options = {}) {
     isRateLimited: store.isRateLimited === true,
     sideObjects,
     lock,
+    note: options.note,
+    onRemoval: options.onRemoval,
   });
   snapshots.start(state, journal);
   onTestFinished(() => void Promise.allSettled([snapshots.stop(), journal.close()]));

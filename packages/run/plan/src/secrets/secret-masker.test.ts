@@ -98,9 +98,16 @@ it.each([
   ['variable "postgres" {}'],
   ["var.postgres_typo and local.postgres_url"],
   ["Did you mean postgres_url?"],
+  ["See var.postgres_typo."],
+  ["Cannot reach my-local.postgres_host.", "Cannot reach my-local.*_host."],
   ["The user postgres_admin is locked.", "The user *_admin is locked."],
   ['Unexpected output "postgres" from local.postgres', 'Unexpected output "*" from local.*'],
 ])("masks no name of the code in %s", (text, want = text) => {
   const { maskMessage } = createSecretMasker(["postgres"], ["local.postgres_url"]);
   expect(maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
+});
+
+it("keeps a known type that is itself a secret", () => {
+  const { maskMessage } = createSecretMasker(["db_user"], ["db_user"]);
+  expect(maskMessage("A db_user needs a name.")).toBe("A db_user needs a name.");
 });

@@ -2,7 +2,7 @@ import { valueJson } from "@landform/json-output";
 import { expect, it } from "vitest";
 import { attribute, blockOf } from "../../../../language/schema/src/testing.js";
 import { remoteState, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
-import { findReceivedSecrets, findUnreadSecrets } from "./find-received-secrets.js";
+import { assumeReceivedSecrets, findReceivedSecrets, findUnreadSecrets } from "./find-received-secrets.js";
 
 const schema = { version: 0, block: blockOf({ backend: attribute("required") }) };
 const instance = (index_key, backend) => ({ index_key, attributes: { backend } });
@@ -56,4 +56,40 @@ it.each([
   };
   await findUnreadSecrets(project, { previousRunState: stateOf([readers]) });
   expect(keys).toEqual(want);
+});
+
+it.each([
+  { source: "read", want: ["read", "x is complete", "read", "y is unread", "y is complete"] },
+  { source: "unread", want: ["x is complete", "y is unread", "y is complete"] },
+  { source: "linked", want: ["x is complete", "y is complete"] },
+])("with $source states, of which only x is known", async ({ source, want }) => {
+  const calls = [];
+  const provider = {
+    schemas: async () => ({ dataSources: new Map([["terraform_remote_state", schema]]) }),
+    readDataSource: () => calls.push("read"),
+    close() {},
+  };
+  const project = {
+    providers: { get: () => () => provider },
+    otherStates: {
+      onUnread: ({ key }) => calls.push(`${key} is unread`),
+      completeRead: ({ key }) => calls.push(`${key} is complete`),
+    },
+    stateReads: new Map([['data.terraform_remote_state.a["x"]', new Map()]]),
+  };
+  const state = stateOf([readers]);
+  await (source === "read" ? findReceivedSecrets(project, state) : assumeReceivedSecrets(project, state, source));
+  expect(calls).toEqual(want);
+});
+
+it.each([
+  { mode: "1", hasLostRecord: false, want: true },
+  { mode: "0", hasLostRecord: true, want: true },
+  { mode: "0", hasLostRecord: false, want: false },
+])("LANDFORM_READ_ONLY=$mode and a lost record ($hasLostRecord) hide removed keys: $want", async (row) => {
+  const concealed = [];
+  const marks = { hasLostRecord: row.hasLostRecord, concealRemovedKeys: (plan) => concealed.push(plan) };
+  const plan = { previousRunState: stateOf([]) };
+  await findUnreadSecrets({ env: { LANDFORM_READ_ONLY: row.mode }, otherStates: { marks } }, plan);
+  expect(concealed).toEqual(row.want ? [plan] : []);
 });

@@ -1,5 +1,7 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
 import { asMap, containsMark, nullValue, objectValue, stringValue } from "@landform/cty";
 import { expect, it } from "vitest";
+import { projectOf as configured, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
 import { documentHasOldValues, shownPlan } from "./shown-plan.js";
 
 const object = (label) => objectValue(new Map([["label", stringValue(label)]]));
@@ -13,8 +15,8 @@ function planOf(members) {
   return { mode: "normal", origin: {}, ...empty, ...members };
 }
 
-function projectOf({ mode = "1", mayHold = true, takesSecret = false, isLost = false } = {}) {
-  const doubts = { isLost, takesSecret, canReadSecret: !isLost, hasSecretInput: true };
+function projectOf({ mode = "1", mayHold = true, takesSecret = false, isLost = false, hasSecretInput = true } = {}) {
+  const doubts = { isLost, takesSecret, canReadSecret: !isLost, hasSecretInput };
   const marks = { doubtsAbout: () => (mayHold ? doubts : undefined) };
   return { env: { LANDFORM_READ_ONLY: mode }, otherStates: { marks } };
 }
@@ -69,4 +71,39 @@ it.each([
 ])("the document of the plan %# has old values to refuse", (members, want) => {
   expect(documentHasOldValues(planOf(members), projectOf())).toBe(want);
   expect(documentHasOldValues(planOf(members), projectOf({ mayHold: false }))).toBe(false);
+});
+
+it.each([
+  { title: "what depends on it", removed: ["reader", "plain"], want: [true, false] },
+  { title: "nothing if no change depends on it", removed: ["plain"], want: [false] },
+])("a secret that only a remote state can give hides $title", async ({ removed, want }) => {
+  const previousRunState = stateOf([
+    safe({}, { name: "reader", dependencies: ["data.terraform_remote_state.a"] }),
+    safe({}, { name: "plain" }),
+  ]);
+  const changes = removed.map((name) => ({
+    ...removal,
+    previousAddress: parseAbsResourceInstance(`vault_safe.${name}`),
+  }));
+  const project = { ...(await configured("")), ...projectOf({ hasSecretInput: false }) };
+  const { plan, note } = shownPlan(planOf({ previousRunState, changes }), project);
+  expect(plan.changes.map((each) => isHidden(each.change.before))).toEqual(want);
+  expect(note !== undefined).toBe(want.includes(true));
+});
+
+it.each([
+  { title: "shown with a complete record", origin: { marks: "record" }, marks: {}, want: false },
+  { title: "hidden without a record", origin: {}, marks: {}, want: true },
+  { title: "hidden if nothing reads the record", origin: { marks: "record" }, want: true },
+  { title: "hidden if the record is outdated", origin: { marks: "record" }, marks: { doubts: {} }, want: true },
+])("a removed output of a root with a secret is $title", ({ origin, marks, want }) => {
+  const output = { name: "a", action: "delete", before: stringValue("old"), sensitive: false };
+  const otherStates = { secrets: () => ({}), marks: marks && { doubtsAbout: () => marks.doubts } };
+  const { plan } = shownPlan(planOf({ origin, outputChanges: [output] }), { env: {}, otherStates });
+  expect(plan.outputChanges[0].origins !== undefined).toBe(want);
+});
+
+it("the document of a root that can read no secret has no old values to refuse", () => {
+  const marks = { doubtsAbout: () => ({ isLost: false, canReadSecret: false }) };
+  expect(documentHasOldValues(planOf({ changes: [removal] }), { ...projectOf(), otherStates: { marks } })).toBe(false);
 });

@@ -3,6 +3,7 @@ import { dynamicNull, objectValue, stringValue } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { emptyState } from "@landform/state";
 import { describe, expect, it } from "vitest";
+import { remoteState, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
 import { maskedHooks } from "./mask-run.js";
 
 const hidden = "(sensitive value)";
@@ -116,4 +117,47 @@ it.each([
   for (const event of eventsAbout("k3y")) await emit(event);
   hooks.report([errorAbout("k3y")], "apply");
   expect(seen).toEqual([...eventsAbout(want), errorAbout(want)]);
+});
+
+describe("progress with an instance key, during a plan in read-only mode", () => {
+  const events = {
+    key: { kind: "refreshStart", address: addressOf("admin", "a") },
+    module: { kind: "refreshStart", address: { ...addressOf("admin"), module: [{ name: "m", key: "a" }] } },
+    index: { kind: "refreshStart", address: addressOf("admin", 0) },
+    other: {
+      kind: "invocationStart",
+      invocation: { address: { module: [], action: { type: "db_backup", name: "a" } } },
+    },
+  };
+  const atOnce = "key, module, index, other, end";
+  const afterwards = "index, other, end, key, module";
+  const never = "index, other, end";
+  const reader = stateOf([remoteState({ attributes: {} })]);
+  const read = new Map([["data.terraform_remote_state.a", new Map()]]);
+  const secret = { hasSecretSource: true };
+
+  it.each([
+    { title: "is dropped if the root can read a secret", marks: secret, want: never },
+    { title: "is dropped if a remote state stays unread", state: reader, want: never },
+    { title: "is dropped if the plan finds a secret", state: reader, stateReads: read, found: secret, want: never },
+    { title: "waits until all remote states prove plain", state: reader, stateReads: read, want: afterwards },
+    { title: "is shown if the root reads nothing", want: atOnce },
+    { title: "is shown if the state has a record", marks: { ...secret, hasCurrentRecord: true }, want: atOnce },
+    { title: "is shown if the state is empty", marks: secret, state: emptyState, want: atOnce },
+    { title: "is shown if no marks are kept", state: reader, project: { otherStates: {} }, want: atOnce },
+    { title: "is shown outside the mode", marks: secret, project: { env: {} }, want: atOnce },
+  ])("$title", async ({ state = stateOf([safe({})]), stateReads = new Map(), found, project, want, ...given }) => {
+    const marks = { shownKey: (key) => key, ...given.marks };
+    const env = { LANDFORM_READ_ONLY: "1" };
+    const { hooks, seen } = await run({ project: { env, otherStates: { marks }, stateReads, ...project } });
+    const end = { kind: "end" };
+    const result = await hooks.watch({ kind: "plan", state }, async (listener) => {
+      for (const event of Object.values(events)) listener(event);
+      Object.assign(marks, found);
+      seen.push(end);
+      return "the plan";
+    });
+    expect(seen).toEqual(want.split(", ").map((name) => events[name] ?? end));
+    expect(result).toBe("the plan");
+  });
 });

@@ -1,4 +1,4 @@
-import { snapshotDigest, unknownCreatesIn, withUnknownCreates } from "@landform/state";
+import { replaceRecords, snapshotDigest, unknownCreatesIn, withUnknownCreates } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import {
   formatRecords,
@@ -273,8 +273,27 @@ describe("creates whose outcome is unknown", () => {
     expect(unresolved).toBe("create a, replace b, create c");
   });
 
+  it("are not named from a reminder once the state has the object", () => {
+    expect(assess(later, [reminder("create old, create a")]).unresolved).toBe("create a");
+  });
+
   it("are resolved by an import, or by the run that is replayed", () => {
     expect(formatRecords(unknownCreatesIn(listing("create old, create a").state))).toBe("create a");
     expect(assess(listing("create a, create b"), [localRun(made)]).unresolved).toBe("create b");
+  });
+});
+
+describe("an address that a person has discarded", () => {
+  const journal = `${made}, create b, b=2, create c`;
+
+  it.each([
+    ["is not listed for that run", "r", remoteRun([batch(0, 5, journal)]), "b=2, create c"],
+    ["is not listed for that process", "process 7", localRun(journal), "b=2, create c"],
+    ["is listed for another run", "other", remoteRun([batch(0, 5, journal)]), "a=1, b=2, create c"],
+    ["is listed for another process", "process 8", localRun(journal), "a=1, b=2, create c"],
+  ])("%s", (_, run, remains, listed) => {
+    const discarded = { address: "test_a.a", record: { kind: "discardedCreate", run } };
+    const state = replaceRecords(later.state, () => false, [discarded]);
+    expect(assess({ ...later, state }, [remains])).toEqual({ roles: "pending", listed });
   });
 });

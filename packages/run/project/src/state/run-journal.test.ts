@@ -72,6 +72,25 @@ describe("the records", () => {
     expect(batches()[0]?.[0].run).toBe(start.run);
   });
 
+  it("start with the writer's note, in the file and in the batches", async () => {
+    const { play, journal, fileRecords, batches } = await startApply({ note: "by ann", target: {} });
+    await play("create a");
+    await journal.close();
+    expect([fileRecords()[0].note, batches()[0][0].note]).toEqual(["by ann", "by ann"]);
+  });
+
+  it.each([
+    ["create a, a=1, end a, update old", false],
+    ["delete old", true],
+    ["gone old", true],
+  ])("of %s report a removal: %s", async (calls, want) => {
+    const onRemoval = vi.fn();
+    const { play, journal } = await startApply({ ...local, onRemoval });
+    await play(calls);
+    await journal.close();
+    expect(onRemoval.mock.calls.length > 0).toBe(want);
+  });
+
   it("in each batch repeat the running calls, and count all but ends", async () => {
     const { play, batches } = await startApply({ prior: "new=0" });
     expect(await play("create a, a=1, end a, create b, create c")).toEqual({

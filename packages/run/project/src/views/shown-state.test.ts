@@ -1,6 +1,13 @@
 import { attributeStep, concealingMarks, formatPath } from "@landform/cty";
-import { expect, it } from "vitest";
-import { concealedOutputs, shownState, stateOrigins } from "./shown-state.js";
+import { describe, expect, it } from "vitest";
+import {
+  concealedOutputs,
+  lostRecord,
+  outputsAfter,
+  schemasForCopies,
+  shownState,
+  stateOrigins,
+} from "./shown-state.js";
 import { projectOf, remoteState, safe, schemas, stateOf } from "./testdata/vault-fixture.mjs";
 
 const resource = (name, body) => `resource "vault_safe" "${name}" { ${body} }\n`;
@@ -133,4 +140,98 @@ it.each([
 ])("an output conceals $title", async ({ value, catalog, want }) => {
   const state = stateOf([safe(withCopy)], { a: "x" });
   expect(concealedOutputs(state, await projectOf(givenSecret + output(value)), catalog).get("a").concealed).toBe(want);
+});
+
+it("hides every value of a state whose record cannot be read", async () => {
+  const otherStates = { secrets: () => undefined, marks: { conceal: (state) => state, hasLostRecord: true } };
+  const state = stateOf([safe({ label: "x", url: "y", pin: null })], { a: "x" });
+  const shown = shownState(state, await projectOf(output(1), otherStates), schemas);
+  expect(hiddenIn(shown)).toEqual(["a.label", "a.url", "output.a"]);
+  expect(new Set(stateOrigins(shown))).toEqual(new Set([lostRecord]));
+});
+
+describe("an output with the text that a provider has copied from a secret", () => {
+  const readOnly = { LANDFORM_READ_ONLY: "1" };
+  const current = { hasCurrentRecord: true };
+  const outdated = { hasOutdatedRecord: true };
+  const found = "a secret in the state";
+  const [literal, revealed] = [output('"x"'), output("nonsensitive(vault_safe.a.url)")];
+
+  /** With `isMarked`, the record conceals the output. */
+  async function originOf({ source = "", secret = "hunter-22", value = `is ${secret}`, env = {}, marks, isMarked }) {
+    const state = stateOf([safe({ key: secret, url: secret, label: "ordinary-text" })], { a: value });
+    if (isMarked) state.outputs.set("a", { ...state.outputs.get("a"), concealed: true, origins: ["the record"] });
+    const record = { conceal: (stored) => stored, newlyMarked: () => () => false, ...marks };
+    const project = await projectOf(givenSecret + source, { secrets: () => undefined, marks: record });
+    return concealedOutputs(state, { ...project, env }, schemas)
+      .get("a")
+      .origins?.join();
+  }
+
+  it.each([
+    { title: "is hidden if the configuration has lost it", want: found },
+    { title: "is hidden if the secret has eight characters", secret: "hunter-2", want: found },
+    { title: "is shown if the secret has seven", secret: "hunter2" },
+    { title: "is shown if the secret is a plain word", secret: "production" },
+    { title: "is shown if a current record does not conceal it", marks: current },
+    { title: "is shown if its expression takes no secret", source: literal },
+    { title: "is hidden in read-only mode, where that may be an edit", source: literal, env: readOnly, want: found },
+    { title: "is shown in read-only mode with a current record", source: literal, env: readOnly, marks: current },
+    { title: "is shown in read-only mode if the code reveals it", source: revealed, env: readOnly },
+    { title: "is hidden if an outdated record has it", source: literal, marks: outdated, isMarked: true, want: found },
+    { title: "is shown if an outdated record lacks it", source: literal, marks: outdated },
+    { title: "is shown if the code reveals it since that record", source: revealed, marks: outdated, isMarked: true },
+  ])("$title", async ({ want, ...row }) => {
+    expect(await originOf(row)).toBe(want);
+  });
+
+  it.each([
+    { title: "is shown without a record" },
+    { title: "stays hidden by a current record", source: literal, marks: current, isMarked: true, want: "the record" },
+    { title: "is shown in spite of an outdated one", source: literal, marks: outdated, isMarked: true },
+    { title: "stays hidden by that if it is not declared", marks: outdated, isMarked: true, want: "the record" },
+  ])("differs from one with another text, which $title", async ({ want, ...row }) => {
+    expect(await originOf({ ...row, value: "ordinary-text" })).toBe(want);
+  });
+});
+
+describe("the outputs after a run", () => {
+  const providers = { get: () => () => {}, knownSchemas: () => schemas.all[0] };
+  const whole = { mode: "normal", targets: [], excludes: [], deferred: [] };
+
+  it.each([
+    { title: "a whole apply, which has evaluated them", want: undefined },
+    { title: "-target", plan: { targets: ["a.b"] }, want: true },
+    { title: "-exclude", plan: { excludes: ["a.b"] }, want: true },
+    { title: "a deferral", plan: { deferred: [{}] }, want: true },
+    { title: "-invoke", plan: { invoke: {} }, want: true },
+    { title: "-refresh-only", plan: { mode: "refresh-only" }, want: true },
+    { title: "refresh", options: { isRefresh: true }, want: true },
+  ])("are searched for a provider's copy after $title: $want", async ({ plan, options, want }) => {
+    const state = stateOf([safe({ label: "hunter-22", url: "https://hunter-22@db" }, markedLabel)], { a: "x" });
+    const project = { ...(await projectOf(resource("a", "") + output("vault_safe.a.url"))), providers };
+    const outputs = await outputsAfter({ ...whole, ...plan }, state, project, options);
+    expect(outputs.get("a").concealed).toBe(want);
+  });
+
+  const marked = safe({ label: "x" }, markedLabel);
+  const instances = [
+    { ...marked.instances[0], index_key: 0 },
+    { attributes: {}, index_key: 1 },
+  ];
+
+  it.each([
+    { title: "a provider with a marked object", resources: [marked], want: 1 },
+    { title: "a provider with one marked instance of two", resources: [{ ...marked, instances }], want: 1 },
+    { title: "a provider with a concealed object", resources: [safe({})], otherStates: recorded("label"), want: 1 },
+    { title: "a provider with both kinds of mark", resources: [marked], otherStates: recorded("label"), want: 1 },
+    { title: "no provider without a secret", resources: [safe({})], want: 0 },
+    { title: "the provider if one output is visible", resources: [marked], sensitive: ["a"], want: 1 },
+    { title: "no provider if none is", resources: [marked], sensitive: ["a", "b"], want: 0 },
+  ])("need the schemas of $title", async ({ resources, otherStates, sensitive = [], want }) => {
+    const state = stateOf(resources, { a: "x", b: "y" });
+    for (const name of sensitive) state.outputs.set(name, { ...state.outputs.get(name), sensitive: true });
+    const catalog = await schemasForCopies({ ...(await projectOf("", otherStates)), providers }, state);
+    expect(catalog.all).toHaveLength(want);
+  });
 });

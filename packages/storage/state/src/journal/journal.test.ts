@@ -3,12 +3,13 @@ import { DiagnosticList, invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { formatRecords, formatState, recordsOf, stateOf } from "../../../../../tests/support/journal-notation.js";
+import { listRecords, replaceRecords } from "../records/state-records.js";
 import type { State, StateFile, StoredObject } from "../state.js";
 import { emptyState, WorkingState } from "../working-state.js";
 import { followsJournal } from "./follows-journal.js";
 import { formatJournalRecord, type JournalRecord } from "./journal-record.js";
 import { moveRecords } from "./move-records.js";
-import { readJournal } from "./read-journal.js";
+import { isLaterJournal, readJournal } from "./read-journal.js";
 import { type Replay, replayRecords } from "./replay-journal.js";
 
 const dialect: Dialect = {
@@ -76,7 +77,7 @@ describe("readJournal", () => {
   const readLines = (...lines) => readJournal(lines.map((line) => `${JSON.stringify(line)}\n`).join(""), dialect);
 
   it("reads all that a start says", () => {
-    const full = { ...start, digest: "d", pid: 7, backend: "b", run: "r", position: 2, records: 1 };
+    const full = { ...start, digest: "d", pid: 7, backend: "b", run: "r", note: "n", position: 2, records: 1 };
     expect(readJournal(formatJournalRecord(full), dialect)).toEqual([full]);
   });
 
@@ -99,7 +100,7 @@ describe("readJournal", () => {
   });
 
   it.each([
-    [{ ...start, digest: 1, pid: "7", backend: 1, run: 1 }, start],
+    [{ ...start, digest: 1, pid: "7", backend: 1, run: 1, note: 1 }, start],
     [{ ...start, position: 2, records: "1" }, start],
     [{ ...start, position: "2", records: 1 }, start],
     [
@@ -110,6 +111,17 @@ describe("readJournal", () => {
   ])("ignores optional fields of the wrong type in %j", (line, want) => {
     expect(readLines(start, line)).toEqual([start, want]);
   });
+});
+
+it.each([
+  ['{"kind":"start","version":2}\n{"kind":"end"}\n', true],
+  ['{"kind":"start","version":1}\n', false],
+  ['{"kind":"start"}\n', false],
+  ['{"kind":"start","version":"2"}\n', false],
+  ['{"kind":"saving","version":2}\n', false],
+  ["nonsense\n", false],
+])("whether a later release has written %j: %s", (text, want) => {
+  expect(isLaterJournal(text)).toBe(want);
 });
 
 describe("moveRecords", () => {
@@ -204,6 +216,19 @@ describe("replayRecords", () => {
   ])("%s", (_, journal, objects, open) => {
     const replay = replayRecords(recordsOf(journal), stateOf("a=0"));
     expect([formatState(replay.state), formatRecords(replay.open)]).toEqual([objects, open]);
+  });
+
+  it.each([
+    ["create a", ["begun"]],
+    ["replace a", ["begun"]],
+    ["update a", ["unknownCreate", "begun"]],
+    ["create b", ["unknownCreate", "begun"]],
+  ])("of the records of a, %s leaves %j", (journal, want) => {
+    const records = [{ kind: "unknownCreate", action: "replace" }, { kind: "begun" }];
+    const added = records.map((record) => ({ address: "test_a.a", record }));
+    const stored = replaceRecords(stateOf("a=0"), () => false, added);
+    const { state } = replayRecords(recordsOf(journal), stored);
+    expect(listRecords(state).map(({ record }) => record.kind)).toEqual(want);
   });
 });
 
