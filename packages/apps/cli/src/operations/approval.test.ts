@@ -69,3 +69,13 @@ it("says whose state it is, and that more rounds follow", async () => {
     "The deferred changes will be planned afterwards, and you will be asked again.",
   ]);
 });
+
+it("names the objects that an approval may create a second time", async () => {
+  const { lines } = await prompt({ answer: "yes", plan: { origin: { repeatedCreates: ["a.b", "a.c[0]"] } } });
+  expect(lines.slice(1, 5)).toEqual([
+    "These objects may already exist, because an interrupted apply was creating them:",
+    "- a.b",
+    "- a.c[0]",
+    "If you approve, any that does exist is created a second time.",
+  ]);
+});

@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { accessLevels, organizationRights, permissionsOfAccess, permitsNothing, valuesOfRight } from "./permissions.js";
+import {
+  accessLevels,
+  leastValueThatPermits,
+  organizationRights,
+  permissionsOfAccess,
+  permitsNothing,
+  valuesOfRight,
+} from "./permissions.js";
 
 // The levels and rights are those of HCP Terraform's team access, as the `tfe` provider sets them.
 
@@ -78,6 +85,15 @@ describe("custom access", () => {
     { right: "sentinel-mocks", want: ["none", "read"] },
   ])("accepts $want for $right", ({ right, want }) => {
     expect(valuesOfRight(right)).toEqual(want);
+  });
+
+  it.each([
+    ["runs", "plan", "plan"],
+    ["state-versions", "read-state", "read"],
+    ["locking", "lock", "true"],
+    ["variables", "apply", undefined],
+  ])("the least value of %s that permits %s is %s", (right, permission, want) => {
+    expect(leastValueThatPermits(right, permission)).toBe(want);
   });
 });
 
