@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findCiJob } from "./ci-job.js";
+import { commitId, findCiJob } from "./ci-job.js";
 
 const commit = "c".repeat(40);
 const actions = {
@@ -57,4 +57,31 @@ it("leaves out what is missing or invalid, and escapes the actor", () => {
   expect(findCiJob({ CI: "true", GITHUB_ACTOR: "ana" })).toBeUndefined();
   const env = { ...actions, GITHUB_RUN_ID: "", GITHUB_SHA: "0".repeat(40), GITHUB_ACTOR: "a\n\u001bb" };
   expect(findCiJob(env)).toEqual({ actor: "a\\n\\x1bb" });
+});
+
+it.each([
+  [{ GITEA_ACTIONS: "true", GITLAB_USER_LOGIN: "other", GITHUB_ACTOR: " ana " }, { actor: "ana" }],
+  [{ GITLAB_CI: "true", GITLAB_USER_LOGIN: "𠮷".repeat(300) }, { actor: "𠮷".repeat(255) }],
+  [{ GITLAB_CI: "true", CI_JOB_URL: "http://ci.test/9//" }, { url: "http://ci.test/9" }],
+  [{ GITLAB_CI: "true", CI_JOB_URL: "not a URL" }, {}],
+  [{ GITLAB_CI: "true", CI_JOB_URL: page.padEnd(1000, "9") }, { url: page.padEnd(1000, "9") }],
+  [{ SYSTEM_COLLECTIONURI: page, BUILD_BUILDID: "90" }, {}],
+  [
+    { SYSTEM_COLLECTIONURI: page, SYSTEM_TEAMPROJECTID: "p", BUILD_BUILDID: "90" },
+    { url: `${page}/p/_build/results?buildId=90` },
+  ],
+  [{ SYSTEM_COLLECTIONURI: page, SYSTEM_TEAMPROJECTID: "p", BUILD_BUILDID: "9&token=7" }, {}],
+])("reads the variables of case %#", (env, want) => {
+  expect(findCiJob(env)).toEqual(want);
+});
+
+it.each([
+  ["1".padStart(40, "0"), true],
+  ["c".repeat(64), true],
+  ["c".repeat(39), false],
+  [`${commit} `, false],
+  [` ${commit}`, false],
+  [[commit], false],
+])("%j is a commit ID: %s", (value, isValid) => {
+  expect(commitId(value)).toBe(isValid ? value : undefined);
 });

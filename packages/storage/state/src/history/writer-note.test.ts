@@ -44,3 +44,31 @@ it("reads its first format, and nothing else", () => {
   for (const text of [undefined, "", "%", "v=2&run=r&user=a&command=apply", "v=1&user=a&command=apply"])
     expect(decodeNote(text)).toBeUndefined();
 });
+
+it("writes each optional fact only if it holds", () => {
+  const bare = { run: "r", user: "a", command: "apply" };
+  const all = { ...bare, commit: "c", isDirty: true, jobUrl: "j", actor: "b", deletesNothing: true };
+  const text = "v=1&run=r&user=a&command=apply";
+  expect(encodeNote({ ...bare, isDirty: false, deletesNothing: false })).toBe(text);
+  expect(encodeNote(all)).toBe(`${text}&commit=c&dirty=1&job=j&actor=b&deleted=0`);
+  expect([decodeNote(text), decodeNote(encodeNote(all))]).toStrictEqual([bare, all]);
+  expect(infoWithNote("", text)).toBe(`landform-writer:${text}`);
+});
+
+it.each(["v=1&run=r&command=apply", "v=1&run=r&user=a"])("names nobody by the incomplete note %s", (text) => {
+  expect(decodeNote(text)).toBeUndefined();
+});
+
+it("uses all 511 bytes, and cuts a name only if it must", () => {
+  const userOf = (user, command = "apply") => decodeNote(encodeNote({ run: "r", user, command }))?.user;
+  const room = 511 - "v=1&run=r&user=&command=apply".length;
+  expect(userOf("a".repeat(room))).toBe("a".repeat(room));
+  expect(userOf("a".repeat(room + 1))).toBe(`${"a".repeat(room - 9)}…`);
+  expect(userOf("a".repeat(99), "c".repeat(470))).toBe(`${"a".repeat(8)}…`);
+  expect(userOf("ana", "c".repeat(600))).toBe("…");
+});
+
+it("drops a URL before it cuts a name to fewer than 24 characters", () => {
+  const note = { run: "r", user: "a".repeat(60), command: "apply" };
+  expect(decodeNote(encodeNote({ ...note, jobUrl: "j".repeat(460) }))).toEqual(note);
+});
