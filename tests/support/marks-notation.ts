@@ -1,6 +1,6 @@
 // A short notation for states that have secrets, and for their records of marks.
 //   tags.Name, rules.0      A place in an object. The empty text is the whole object.
-//   input from var.key      The same, with the origin of its secret.
+//   input from var.key      The same, with the metadata of its secret.
 import { concealingMarks, indexStep } from "@landform/cty";
 import { digestOf, type Place, type VersionMarks } from "@landform/plan/marks";
 import { replayRecords, type State } from "@landform/state";
@@ -8,20 +8,20 @@ import { plainValue } from "../../packages/language/schema/src/testing.js";
 import { objectWith, placeOf, provider } from "./journal-notation.js";
 
 function parsePlace(text: string): Place {
-  const [path, ...origins] = text.split(" from ");
+  const [path, ...secretLabels] = text.split(" from ");
   const steps = path === "" ? [] : path.split(".").map((step) => (/^\d+$/.test(step) ? Number(step) : step));
-  return { steps, origins };
+  return { steps, secretLabels };
 }
 
 const pathOf = (text: string) => parsePlace(text).steps.map(indexStep);
 
 export function concealedAt(text: string) {
-  return { path: pathOf(text), marks: concealingMarks(...parsePlace(text).origins) };
+  return { path: pathOf(text), marks: concealingMarks(...parsePlace(text).secretLabels) };
 }
 
 /**
  * By address, as in the notation of journals. An object is its attributes, beside the lists `sensitive`, `concealed`
- * and `dependencies`. An output, `output.NAME`, is its `value`, beside `sensitive`, `concealed` and `origins`.
+ * and `dependencies`. An output, `output.NAME`, is its `value`, beside `sensitive`, `concealed` and `secretLabels`.
  */
 export function stateWith(entries: Record<string, object>): State {
   const { outputs = [], objects = [] } = Object.groupBy(Object.entries(entries), ([address]) =>
@@ -43,7 +43,7 @@ export function stateWith(entries: Record<string, object>): State {
   return { ...replayRecords(records, undefined).state, outputs: new Map(values) };
 }
 
-/** Marks that are complete by default. `objects` has places by address, and `outputs` has origins by name. */
+/** Marks that are complete by default. `objects` has places by address, and `outputs` has secretLabels by name. */
 export function marksWith({ objects = {}, keys = [], outputs = {}, code = [], ...flags } = {}): VersionMarks {
   return {
     isComplete: true,

@@ -51,7 +51,7 @@ describe("after a failure, the same command asks again for", () => {
   it("a repository's releases", async () => {
     const { address, options, publish } = unavailableModule();
     const finder = new ReleaseFinder(new SharedDownloads(options.directory));
-    const dependency = { origin: { kind: "git", address }, present: "v1.0.0", address };
+    const dependency = { fetchedFrom: { kind: "git", address }, present: "v1.0.0", address };
     expect(await finder.releasesOf(dependency, options)).toHaveProperty("reason");
     publish();
     expect(await finder.releasesOf(dependency, options)).toMatchObject({ all: [{ name: "v1.0.0" }] });

@@ -53,7 +53,7 @@ describe.skipIf(!haveSameTerraform() || !terragrunt)("the editor's values (needs
         continue;
       }
       totals.compared++;
-      if (environment.origin === "unit") totals.units++;
+      if (environment.definedBy === "unit") totals.units++;
       for (const [index, [address, value]] of [...shown].entries()) {
         const answer = answers[index];
         totals[answer === undefined ? "undecided" : "values"]++;
@@ -75,7 +75,7 @@ function spread(all: readonly Environment[]): readonly Environment[] {
     return some.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step));
   };
   const [plain, given] = [true, false].map((isPlain) =>
-    local.filter(({ origin }) => (origin === "default") === isPlain),
+    local.filter(({ definedBy }) => (definedBy === "default") === isPlain),
   );
   return [...evenly(given), ...evenly(plain)].slice(0, mostEnvironments);
 }
@@ -116,8 +116,8 @@ async function shownValues({ moduleDirectory }: Environment, { connection, uri, 
 
 /** The JSON of each expression, or undefined where the console has no value. Undefined if a reference program fails. */
 function consoleValues(environment: Environment, expressions: readonly string[], env: NodeJS.ProcessEnv) {
-  const { moduleDirectory, directory, workspace, origin } = environment;
-  const rendered = origin === "unit" ? render(directory, env) : { env: {}, files: {}, args: [] };
+  const { moduleDirectory, directory, workspace, definedBy } = environment;
+  const rendered = definedBy === "unit" ? render(directory, env) : { env: {}, files: {}, args: [] };
   if (rendered === undefined) return undefined;
   const { directory: cwd } = sandbox();
   for (const source of new Set([moduleDirectory, directory]))
@@ -132,7 +132,7 @@ function consoleValues(environment: Environment, expressions: readonly string[],
   writeFileSync(path.join(cwd, "unknown.tf"), 'resource "terraform_data" "unknown" {\n  input = timestamp()\n}\n');
   const isAutomatic = (file: string): boolean =>
     path.dirname(file) === directory && /(?:\/terraform|\.auto)\.tfvars/.test(file);
-  const files = origin === "unit" ? [] : environment.variableFiles.filter((file) => !isAutomatic(file.path));
+  const files = definedBy === "unit" ? [] : environment.variableFiles.filter((file) => !isAutomatic(file.path));
   const input = `[${expressions.map((each) => `try(base64encode(jsonencode(${each})), "")`).join(", ")}]\n`;
   const args = ["console", ...rendered.args, ...files.map((file) => `-var-file=${file.path}`)];
   const { stdout, stderr } = spawnSync(terraform, args, {

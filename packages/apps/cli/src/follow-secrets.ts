@@ -10,7 +10,7 @@ export async function followingSecrets(project: Project, { always = false } = {}
 
 /** Every view of a saved plan, and its apply, must use this project, which hides what the plan has hidden. */
 export async function followingSavedSecrets(project: Project, plan: ProjectPlan): Promise<Project> {
-  const { marks, rootRecord } = plan.origin;
+  const { marks, rootRecord } = plan.metadata;
   const isNeeded =
     project.otherStates === undefined && ((marks ?? rootRecord) !== undefined || mayHaveSecrets(project));
   const linked = isNeeded

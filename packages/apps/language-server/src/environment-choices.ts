@@ -15,7 +15,7 @@ export interface EnvironmentChoices {
   readonly choices: readonly { readonly name: string; readonly detail: string }[];
 }
 
-const origins: Readonly<Record<Environment["origin"], string>> = {
+const descriptions: Readonly<Record<Environment["definedBy"], string>> = {
   unit: "Terragrunt unit",
   rootsFile: "landform.roots.hcl",
   variableFile: "with this variable file",
@@ -46,9 +46,9 @@ async function choicesIn(document: Document, workspace: Workspace): Promise<Envi
     const files = chosen.map(({ path }) => posix.relative(environment.directory, path));
     return [environment.name, ...files].join(" + ");
   });
-  const choices = all.map(({ name, origin, workspace: named }) => ({
+  const choices = all.map(({ name, definedBy, workspace: named }) => ({
     name,
-    detail: named === undefined ? origins[origin] : `${origins[origin]}, workspace ${named}`,
+    detail: named === undefined ? descriptions[definedBy] : `${descriptions[definedBy]}, workspace ${named}`,
   }));
   return { followed: await Promise.all(names), choices };
 }

@@ -8,9 +8,9 @@ export { operate } from "./native-operators.js";
 export {
   type AssignmentTarget,
   type Callable,
+  type CodeKind,
+  codeKindMark,
   type Operations,
-  type Origin,
-  originMark,
   type Shape,
 } from "./operations.js";
 export { runUserCode } from "./run-user-code.js";

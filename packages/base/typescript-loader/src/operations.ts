@@ -65,11 +65,11 @@ export interface Operations {
 }
 
 /** Where a function comes from: code that calls `Operations`, an installed package, or Node. */
-export type Origin = "checked" | "package" | "builtIn";
+export type CodeKind = "checked" | "package" | "builtIn";
 
 /** Stands in the source text of each compiled function and class. */
-export function originMark(origin: Exclude<Origin, "builtIn">): string {
-  return `landform:${origin}-code`;
+export function codeKindMark(codeKind: Exclude<CodeKind, "builtIn">): string {
+  return `landform:${codeKind}-code`;
 }
 
 /** Adds the steps that the compiler composes from `Operations`. */

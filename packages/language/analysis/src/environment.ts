@@ -7,7 +7,7 @@ export interface Environment {
   /** Unique in the repository: `app`, `app@prod`, the path of a unit, or `app (envs/prod.tfvars)`. */
   readonly name: string;
   /** A `root` block, a Terragrunt unit, a variable file that is tied to the root by its place, or none of these. */
-  readonly origin: "rootsFile" | "unit" | "variableFile" | "default";
+  readonly definedBy: "rootsFile" | "unit" | "variableFile" | "default";
   /** The root module. For a unit with a remote source, this is the unit's own directory. */
   readonly moduleDirectory: string;
   /** Where a command is typed. It differs from `moduleDirectory` only for a unit. */
@@ -55,7 +55,7 @@ export interface ExtraFile {
   readonly name: string;
   /** The same object for the same text, so that it is parsed once for all units. */
   readonly content: Uint8Array;
-  readonly origin:
+  readonly addedBy:
     | { readonly kind: "copied"; readonly path: string }
     | { readonly kind: "generated"; readonly block: SourceRange };
 }
@@ -64,7 +64,7 @@ export interface ExtraFile {
 export function plainEnvironment(name: string, directory: string): Environment {
   return {
     name,
-    origin: "default",
+    definedBy: "default",
     moduleDirectory: directory,
     directory,
     workspace: undefined,

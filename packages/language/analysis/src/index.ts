@@ -28,7 +28,7 @@ export {
   secretKeyBlocks,
   secretPlacesInCode,
 } from "./secrets/concealed-parts.js";
-export { outputOrigin, type ReceivedSecrets, receivedOrigin, type SensitiveNames } from "./secrets/module-taints.js";
+export { outputLabel, type ReceivedSecrets, receivedLabel, type SensitiveNames } from "./secrets/module-taints.js";
 export { readSourceFiles, type SourceFile, sourceFile, textAt } from "./source-file.js";
 export { addressIn } from "./symbols/follow-references.js";
 export {

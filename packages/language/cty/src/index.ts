@@ -98,7 +98,7 @@ export {
   tupleOf,
   typesEqual,
 } from "./types/type.js";
-export { conceal, concealedPaths, concealingMarks, isConcealing, originsOf } from "./values/conceal.js";
+export { conceal, concealedPaths, concealingMarks, isConcealing, secretLabelsOf } from "./values/conceal.js";
 export {
   boolValue,
   capsuleValue,

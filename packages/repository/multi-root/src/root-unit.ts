@@ -2,7 +2,7 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { InitOptions, PlanToReview, Project } from "@landform/project";
 import type { OpenRound } from "@landform/project/watch";
-import type { UnitOrigin } from "@landform/repository/picture";
+import type { UnitDefinition } from "@landform/repository/picture";
 import type { Filter, StackComponent, Unit, UnitSource } from "@landform/terragrunt";
 import type { LoadedRoot, Outputs } from "./loaded-root.js";
 import type { Root, RootsRun } from "./root.js";
@@ -49,7 +49,7 @@ export interface RenderedUnit {
 }
 
 /** The extra steps of a root that is a Terragrunt unit. Such a root runs in the unit's working copy. */
-export interface RootUnit extends UnitOrigin, UnitCommands {
+export interface RootUnit extends UnitDefinition, UnitCommands {
   /** The unit's configuration, evaluated without the outputs of other units. Undefined after errors. */
   readonly described: Unit | undefined;
   /** The `stack` and `unit` blocks that have generated this unit, outermost first. */

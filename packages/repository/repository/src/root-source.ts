@@ -26,7 +26,7 @@ export interface RootSource {
   /** Whether `settings` lack an input or a dependency that names no root. A run reports that by itself. */
   readonly hasUnresolvedNames?: boolean;
   /** Set if the root is a Terragrunt unit. */
-  readonly unit?: UnitOrigin;
+  readonly unit?: UnitDefinition;
   /** Set for a removed root, which is loaded from a copy of this commit. */
   readonly former?: { readonly commit: string };
   /** Set if the root must not be loaded, to the reason. Every answer about it is then unknown. */
@@ -34,7 +34,7 @@ export interface RootSource {
 }
 
 /** What a Terragrunt unit's working copy would be made from. */
-export interface UnitOrigin {
+export interface UnitDefinition {
   /** The directory of the unit's configuration file. */
   readonly directory: string;
   /** What the unit's files say. It starts no program, but has the results of those that the command has run. */
@@ -72,7 +72,7 @@ export function declaredDependencies({ former, settings }: Pick<RootSource, "for
 /** The variables that have been given for all roots. */
 export async function sharedVariableNames({
   variables,
-}: Pick<UnitOrigin["given"], "variables">): Promise<ReadonlySet<string>> {
+}: Pick<UnitDefinition["given"], "variables">): Promise<ReadonlySet<string>> {
   const { value } = await collectInputs({ directory: "", env: {}, options: variables, sources: new Map() });
   return new Set(value.keys());
 }

@@ -105,7 +105,7 @@ export {
 } from "./secrets/conceal-plan.js";
 export { dependencyTest, isStateReader } from "./secrets/dependency-test.js";
 export { isPlainWord, secretFinder } from "./secrets/find-secrets.js";
-export { hiddenPaths, hideConcealed, hidingNote, planOrigins, withChanges } from "./secrets/hide-concealed.js";
+export { hiddenPaths, hideConcealed, hidingNote, secretLabelsInPlan, withChanges } from "./secrets/hide-concealed.js";
 export { maskDiagnostic } from "./secrets/mask-diagnostic.js";
 export { maskPlanJson } from "./secrets/mask-plan-json.js";
 export { hasOldValues, hideOldValues } from "./secrets/old-values.js";

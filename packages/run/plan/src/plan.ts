@@ -194,7 +194,7 @@ export interface OutputChange {
   /** The value has a concealed part, so views hide it although the output is not sensitive. */
   readonly concealed?: boolean;
   /** Where the secrets come from. Without `concealed`, only the old value has one, and views hide the change. */
-  readonly origins?: readonly string[];
+  readonly secretLabels?: readonly string[];
 }
 
 /** An attribute of a resource that some planned change or output depends on. */

@@ -45,7 +45,7 @@ function addOutputs(input: PolicyInput, { plan, root }: PlanToCheck): void {
     const { name, action, sensitive } = change;
     const address = `output.${name}`;
     const key = keyOf({ kind: "output", name });
-    const isSecret = (): boolean => sensitive || change.concealed === true || change.origins !== undefined;
+    const isSecret = (): boolean => sensitive || change.concealed === true || change.secretLabels !== undefined;
     const before = input.slot({ key: `before ${key}`, address, planned: () => change.before, isSecret });
     const after = input.slot({ key, address, planned: () => change.after, isSecret });
     const output = input.item("An output", {

@@ -128,7 +128,7 @@ export {
   type StateVersion,
   stateMismatches,
   storedVersion,
-} from "./plan/plan-origin.js";
+} from "./plan/plan-metadata.js";
 export { planSchemas } from "./plan/plan-schemas.js";
 export { checkPlanInputs, ignoredEnvironment, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
 export { shownPlan } from "./plan/shown-plan.js";
@@ -251,7 +251,7 @@ export {
 } from "./views/find-secret.js";
 export { formatValue } from "./views/format-value.js";
 export { createJsonLog, type JsonLog } from "./views/json-log.js";
-export { concealSecretOutputs, outputLines, outputOrigins } from "./views/output-lines.js";
+export { concealSecretOutputs, outputLines, secretLabelsInOutputs } from "./views/output-lines.js";
 export { planText } from "./views/plan-text.js";
 export { actionInProgress, failureText, formatSeconds, progressText } from "./views/progress-text.js";
 export { redactedDocument } from "./views/redacted-document.js";
@@ -264,8 +264,8 @@ export {
   lostRecord,
   outputsAfter,
   schemasForCopies,
+  secretLabelsInState,
   shownState,
-  stateOrigins,
 } from "./views/shown-state.js";
 export { standingLines } from "./views/standing-lines.js";
 export { concealUndeclaredCopies } from "./views/undeclared-copies.js";

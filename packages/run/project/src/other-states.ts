@@ -52,7 +52,7 @@ export interface StateMarks {
   /** A dependency, input or remote state has a secret output, used or not. */
   readonly hasSecretSource: boolean;
   /** Undefined if the version from which a plan starts has a complete record. */
-  doubtsAbout(origin: SavedMarks): Doubts | undefined;
+  doubtsAbout(metadata: SavedMarks): Doubts | undefined;
 }
 
 /** Why a version without a complete record may hold secrets that nothing marks. */
@@ -93,7 +93,7 @@ export interface SavedMarks extends Pick<StateFile, "lineage" | "serial"> {
   readonly marks?: string | undefined;
 }
 
-export type MarkedPlan = Plan & { readonly origin: SavedMarks & { readonly rootRecord?: RootRecord | undefined } };
+export type MarkedPlan = Plan & { readonly metadata: SavedMarks & { readonly rootRecord?: RootRecord | undefined } };
 
 /** `state` with the marks that are stored beside it. */
 export function withRecordedMarks(state: State, project: MarkedProject): State {
@@ -111,7 +111,7 @@ export function markedSinceRecord(
 
 export interface AppliedState {
   readonly root: ModuleNode;
-  readonly plan: Plan & { readonly origin: SavedMarks };
+  readonly plan: Plan & { readonly metadata: SavedMarks };
   /** The state after the apply. The objects that it has changed say where they are concealed. */
   readonly state: State;
   readonly stored: StateFile;

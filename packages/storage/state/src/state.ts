@@ -19,8 +19,8 @@ export interface OutputState {
   readonly sensitive: boolean;
   /** Views hide the value although it is not sensitive. This is never stored. */
   readonly concealed?: boolean;
-  /** Where the concealed parts come from. This is never stored. */
-  readonly origins?: readonly string[];
+  /** The phrases that name the secrets in the concealed parts. This is never stored. */
+  readonly secretLabels?: readonly string[];
   /** OpenTofu: why this output should not be used any more. */
   readonly deprecated?: string;
 }

@@ -168,10 +168,11 @@ async function authorsOf(
   const { history, affected, backlog } = evidence;
   const waiting = await commitsChangingInputs(job, evidence, [name, ...affected.dependenciesOf(name)], backlog);
   const unshown = objections.flatMap(({ id: [kind, commit] }) => (kind === "commit" && history.indexOf(commit)) || []);
-  const origins: (readonly PullReview[])[] = [];
-  for (const index of new Set([...waiting.keys(), ...unshown])) origins.push(await history.pullsIntroducing(index));
-  const accounts = new Set([...counted, ...origins.flat()].map(({ pull }) => pull.author));
-  return { accounts: [...accounts], hasUnknown: origins.some((reviews) => reviews.length === 0) };
+  const introducingPulls: (readonly PullReview[])[] = [];
+  for (const index of new Set([...waiting.keys(), ...unshown]))
+    introducingPulls.push(await history.pullsIntroducing(index));
+  const accounts = new Set([...counted, ...introducingPulls.flat()].map(({ pull }) => pull.author));
+  return { accounts: [...accounts], hasUnknown: introducingPulls.some((reviews) => reviews.length === 0) };
 }
 
 /**
@@ -191,13 +192,13 @@ async function findUnreviewedCommits(
     .map((file) => ({ id: ["modified", file], text: `${code(file)} is modified in the checkout` }));
   let checked = backlog;
   for (const [index, file] of touching) {
-    const origin = await history.pullsIntroducing(index);
-    if (origin.some(({ problem }) => problem === undefined)) continue;
+    const introducing = await history.pullsIntroducing(index);
+    if (introducing.some(({ problem }) => problem === undefined)) continue;
     for (; checked <= index; checked++) {
       const statuses = await rootStatuses(job, history, checked, currentAndFormerNames(affected.set, name));
       if (statuses.some(({ description }) => description.startsWith(approvedPrefix))) return objections;
     }
-    const [review] = origin;
+    const [review] = introducing;
     const cause = review
       ? `pull request ${review.pull.number}, which ${prose(review.problem ?? "")}`
       : `commit ${history.idAt(index).slice(0, 10)}, which no pull request brought.`;

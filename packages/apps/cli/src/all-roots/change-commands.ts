@@ -232,7 +232,7 @@ async function approve({ context, run, mayAsk }: Job, { mode, roots }: RootsPlan
   }[mode];
   const later = roots.some(isUnfinished) ? `${laterRounds}\n` : "";
   const repeated = changing.flatMap(({ name, content }) =>
-    (content?.plan.origin.repeatedCreates ?? []).map((address) => `${address} in ${name}`),
+    (content?.plan.metadata.repeatedCreates ?? []).map((address) => `${address} in ${name}`),
   );
   const risk = repeated.length === 0 ? "" : `${repeatedCreatesRisk(repeated)}\n`;
   const question = {

@@ -1,6 +1,6 @@
 import { commandFor, shellWord } from "@landform/dialect";
 import type { RootsPlan, RootsResult } from "@landform/multi-root";
-import { outputLines, outputOrigins, outputsAfter } from "@landform/project";
+import { outputLines, outputsAfter, secretLabelsInOutputs } from "@landform/project";
 import { showHidingNote } from "../views/show-state.js";
 import type { RootsJob } from "./roots-command.js";
 
@@ -22,7 +22,7 @@ export async function showRootsOutputs(
   const { style } = context.terminal;
   const outputs = await outputsAfter(content.plan, state, content.project);
   say(`\n${style.bold(style.green("Outputs:"))}\n\n${outputLines(outputs, context)}`);
-  showHidingNote(context, outputOrigins(outputs), say);
+  showHidingNote(context, secretLabelsInOutputs(outputs), say);
 }
 
 /** `@NAME` if all these roots are environments of that name. A saved plan has no selection, and `-all` alone leaves stages out. */

@@ -12,11 +12,11 @@ import {
   deferredLine,
   openPlanFile,
   outputLines,
-  outputOrigins,
   outputsAfter,
   readSavedPlanInputs,
   requestOptions,
   resultLine,
+  secretLabelsInOutputs,
 } from "@landform/project";
 import { type FlagValues, flag, type OrderedFlag, parseFlags } from "@landform/system";
 import type { Usage } from "../arguments/help.js";
@@ -156,7 +156,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
           result.kind === "applied" && !isRefresh && result.plan.mode === "normal" && result.plan.deferred.length === 0;
         if (interrupts.forced.aborted || (interrupts.graceful.aborted && !isComplete)) return 1;
         // Only a saved plan ends while it needs another round.
-        return result.plan.origin.isRound && !isRefresh ? 2 : 0;
+        return result.plan.metadata.isRound && !isRefresh ? 2 : 0;
       },
     };
     if (planFile !== undefined) return await applySaved(job, planFile);
@@ -229,7 +229,7 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
   // An ordinary plan in an ordinary directory goes to the backend that it names, as with the reference tools.
-  if ((context.environment ?? context.unitDirectory ?? value.plan.origin.rootRecord) !== undefined) {
+  if ((context.environment ?? context.unitDirectory ?? value.plan.metadata.rootRecord) !== undefined) {
     const { checkSavedPlan } = await import("../groups/all-roots.js");
     if (report(context, await checkSavedPlan(value, context))) return 1;
   }
@@ -274,15 +274,15 @@ async function showResult(
   const destroying = command === "destroy";
   if (command !== "refresh") {
     jsonLog?.line(changeSummaryLine(appliedSummary(counts, destroying, context.dialect)));
-    if (showsText(context)) terminal.out(heading(resultLine(counts, destroying, !plan.origin.isRound)));
-    if (live !== undefined && !plan.origin.isRound) terminal.out(live.timesText());
+    if (showsText(context)) terminal.out(heading(resultLine(counts, destroying, !plan.metadata.isRound)));
+    if (live !== undefined && !plan.metadata.isRound) terminal.out(live.timesText());
   }
   if (destroying) return;
   jsonLog?.line(outputsLine(outputs));
   if (!showsText(context) || outputs.size === 0) return;
   const shown = await outputsAfter(plan, state, project, { isRefresh: command === "refresh" });
   terminal.out(`${heading("Outputs:")}\n${outputLines(shown, context)}`);
-  showHidingNote(context, outputOrigins(shown), terminal.out);
+  showHidingNote(context, secretLabelsInOutputs(shown), terminal.out);
 }
 
 function noConfigurationFor({ dialect }: CommandContext): Diagnostic {

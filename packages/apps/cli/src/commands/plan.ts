@@ -96,7 +96,7 @@ export const plan: Command = withDifferences({
         mayRunRemotely: true,
         conclude(run) {
           if (run.kind !== "paused") return 0;
-          const hasWork = needsApply(run.plan) || run.plan.origin.isRound === true;
+          const hasWork = needsApply(run.plan) || run.plan.metadata.isRound === true;
           if (hasWork && showsText(context)) context.terminal.out(afterPlanNote(context, out, run.generatedTo));
           showRoundLine(context, deferredLine(run.plan, "plan"));
           return hasWork && parsed.flags["detailed-exitcode"] ? 2 : 0;

@@ -27,9 +27,9 @@ import {
   secretInDefaults,
   secretInPlan,
   secretInState,
+  secretLabelsInState,
   selectionProblems,
   shownState,
-  stateOrigins,
 } from "@landform/project";
 import { type EncryptionProblem, emptyState, isEncryptionProblem, readStateFile, type State } from "@landform/state";
 import {
@@ -329,7 +329,7 @@ async function showState(
   const shown = state && shownState(state, project, schemas);
   const document = stateDocument(shown, schemas, context.dialect).value;
   printWithoutKeys(context, state === undefined ? "No state.\n" : stateText(document, schemas, context), project);
-  if (shown !== undefined) showHidingNote(context, stateOrigins(shown));
+  if (shown !== undefined) showHidingNote(context, secretLabelsInState(shown));
   return 0;
 }
 

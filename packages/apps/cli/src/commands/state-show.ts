@@ -9,7 +9,13 @@ import {
 import { abridge, type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
 import { formatPlainJson, type ModuleValues, type ResourceValues, stateDocument } from "@landform/json-output";
-import { SchemaCatalog, secretInStateDocument, shownState, similarInstance, stateOrigins } from "@landform/project";
+import {
+  SchemaCatalog,
+  secretInStateDocument,
+  secretLabelsInState,
+  shownState,
+  similarInstance,
+} from "@landform/project";
 import type { State } from "@landform/state";
 import { flag, parseFlags } from "@landform/system";
 import { rootAddressHelp } from "../arguments/help.js";
@@ -68,7 +74,7 @@ const show: Command = withJsonOption({
     const shown = marked.values && findResource(marked.values.root_module, wanted);
     if (shown && showsText(context)) {
       context.terminal.out(`${resourceText(shown, schemas, context)}\n`);
-      showHidingNote(context, stateOrigins(hidden));
+      showHidingNote(context, secretLabelsInState(hidden));
     }
     if (context.setJsonResult !== undefined) context.setJsonResult({ resource: found });
     else if (context.jsonLog !== undefined)

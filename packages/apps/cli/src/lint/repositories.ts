@@ -57,8 +57,8 @@ export class Repositories {
 }
 
 /** The directory that has a unit's file. */
-function unitDirectoryOf({ origin, template, directory }: Environment): string | undefined {
-  return origin === "unit" ? (template ?? directory) : undefined;
+function unitDirectoryOf({ definedBy, template, directory }: Environment): string | undefined {
+  return definedBy === "unit" ? (template ?? directory) : undefined;
 }
 
 /** Without Git, the working directory stands for the repository. */

@@ -15,7 +15,7 @@ async function prompt({ answer, plan, workspace = "default", owner, signal = new
     loadMultiRootChecks: async () => ({ ownerOfState: async () => owner && { text: owner } }),
   };
   const project = { workspace, directory: temporaryDirectory({ "landform.roots.hcl": "" }, onTestFinished) };
-  const verdict = await approvalPrompt(context, signal)({ project, plan: { mode: "normal", origin: {}, ...plan } });
+  const verdict = await approvalPrompt(context, signal)({ project, plan: { mode: "normal", metadata: {}, ...plan } });
   return { verdict, lines: output.trim().split(/\n */) };
 }
 
@@ -63,7 +63,7 @@ it.each([
 
 it("says whose state it is, and that more rounds follow", async () => {
   const owner = "This state belongs to the environment app@prod.";
-  const { lines } = await prompt({ answer: "yes", owner, plan: { origin: { isRound: true } } });
+  const { lines } = await prompt({ answer: "yes", owner, plan: { metadata: { isRound: true } } });
   expect(lines.slice(1, 3)).toEqual([
     owner,
     "The deferred changes will be planned afterwards, and you will be asked again.",
@@ -71,7 +71,7 @@ it("says whose state it is, and that more rounds follow", async () => {
 });
 
 it("names the objects that an approval may create a second time", async () => {
-  const { lines } = await prompt({ answer: "yes", plan: { origin: { repeatedCreates: ["a.b", "a.c[0]"] } } });
+  const { lines } = await prompt({ answer: "yes", plan: { metadata: { repeatedCreates: ["a.b", "a.c[0]"] } } });
   expect(lines.slice(1, 5)).toEqual([
     "These objects may already exist, because an interrupted apply was creating them:",
     "- a.b",

@@ -30,8 +30,8 @@ export function approvalPrompt(context: CommandContext, signal: AbortSignal): Pl
     const owner = await stateOwner(context, project);
     const lines = [
       owner,
-      repeatedCreatesRisk(plan.origin.repeatedCreates ?? []),
-      plan.origin.isRound && laterRounds,
+      repeatedCreatesRisk(plan.metadata.repeatedCreates ?? []),
+      plan.metadata.isRound && laterRounds,
       description,
     ].filter(Boolean);
     const answer = await ask({ query, description: lines.join("\n") }, context, signal);

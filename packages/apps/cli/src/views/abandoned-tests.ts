@@ -50,13 +50,13 @@ export function showAbandoned(context: ViewContext, file: OpenTestFile): void {
 
 function abandonedText({ name, made, running }: OpenTestFile, dialect: Dialect): string {
   const lists = made.map(({ run: by, state }) => {
-    const origin = by.module === undefined ? moduleOf(by) : `for ${JSON.stringify(by.name)} ${moduleOf(by)}`;
-    return listed(`${ownNameOf(dialect)} has already created the following resources ${origin}:`, objectsIn(state));
+    const where = by.module === undefined ? moduleOf(by) : `for ${JSON.stringify(by.name)} ${moduleOf(by)}`;
+    return listed(`${ownNameOf(dialect)} has already created the following resources ${where}:`, objectsIn(state));
   });
   for (const [run, applied] of running) {
     if (applied === undefined) continue;
-    const origin = `for ${JSON.stringify(run.name)} ${moduleOf(run)}`;
-    const text = `These objects were being created ${origin}, and may still exist:`;
+    const where = `for ${JSON.stringify(run.name)} ${moduleOf(run)}`;
+    const text = `These objects were being created ${where}, and may still exist:`;
     lists.push(listed(text, created(applied)));
   }
   return `\nThe tests in ${name} were interrupted before their cleanup.\n${lists.join("")}`;

@@ -17,7 +17,9 @@ export function hiddenOutputErrors({ dialect }: ViewContext, outputs: State["out
   const hidden = [...outputs].filter(
     ([name, each]) => !each.sensitive && secretInOutputs(new Map([[name, each]])) !== undefined,
   );
-  const names = hidden.filter(([, { origins }]) => !origins?.includes(lostRecord)).map(([name]) => `"${name}"`);
+  const names = hidden
+    .filter(([, { secretLabels }]) => !secretLabels?.includes(lostRecord))
+    .map(([name]) => `"${name}"`);
   const readOne = `To read one value, run "${commandOf(dialect)} output -raw NAME".`;
   if (hidden.length === 0) return [];
   if (names.length === 0) {

@@ -18,10 +18,10 @@ export function resourceText(resource: ResourceValues, schemas: SchemaCatalog, c
 /** Say why values were hidden that Terraform and OpenTofu show. By default, not on standard output, which programs read. */
 export function showHidingNote(
   { terminal, showSensitive }: ViewContext,
-  origins: readonly string[],
+  secretLabels: readonly string[],
   write = terminal.err,
 ): void {
-  const note = showSensitive ? undefined : hidingNote(origins);
+  const note = showSensitive ? undefined : hidingNote(secretLabels);
   if (note !== undefined) write(`\n${escapeLine(note)}\n`);
 }
 

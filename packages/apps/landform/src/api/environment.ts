@@ -58,7 +58,7 @@ export async function checkSavedPlan(
   { environment, project }: Settings,
   saved: PlanToReview,
 ): Promise<void> {
-  if (environment === undefined && saved.plan.origin.rootRecord === undefined) return;
+  if (environment === undefined && saved.plan.metadata.rootRecord === undefined) return;
   const { otherEnvironmentErrors, rootOfEnvironment, standaloneRoot } = await import("@landform/multi-root");
   const root = environment ? rootOfEnvironment(environment, project) : standaloneRoot(project);
   call.check(await otherEnvironmentErrors(saved, root));

@@ -23,7 +23,6 @@ import {
   operationCanceled,
   optionDeclarations,
   outputLines,
-  outputOrigins,
   outputsAfter,
   outputsOf,
   ownBackend,
@@ -45,6 +44,7 @@ import {
   readVariables,
   resultLine,
   runInRounds,
+  secretLabelsInOutputs,
   standingLines,
   unlessAborted,
   type VariableOption,
@@ -225,7 +225,8 @@ export async function loadPlan(runner: Runner, call: Call, file: string | Uint8A
   const opened = await openPlanFile(file, { ...projectOptions, toApply: true });
   call.sources = opened.value?.project.lookup;
   const { project: loaded, plan, schemas }: PlanContent = call.take(opened);
-  const hasOwnMarks = loaded.otherStates === undefined && (plan.origin.marks ?? plan.origin.rootRecord) !== undefined;
+  const hasOwnMarks =
+    loaded.otherStates === undefined && (plan.metadata.marks ?? plan.metadata.rootRecord) !== undefined;
   const project = hasOwnMarks
     ? (await import("@landform/multi-root/other-states")).withSavedPlanSecretsMasked(loaded, plan)
     : loaded;
@@ -271,7 +272,7 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
     if (withEnv.diagnostics.length > inputs.diagnostics.length) call.record([ignoredEnvironment]);
     return call.take(inputs);
   }
-  if (plan.origin.inputs !== undefined && given.length === 0) return plan.origin.inputs;
+  if (plan.metadata.inputs !== undefined && given.length === 0) return plan.metadata.inputs;
   // This project has planned with these values, which override its own. Those then supply only ephemeral values.
   const ephemeral = Object.entries(defaults.variables ?? {}).filter(([name]) => isEphemeral(name));
   const all = [...runner.givenVariables(call, { variables: Object.fromEntries(ephemeral) }), ...given];
@@ -310,10 +311,10 @@ function showLine(call: Call, line: LogLine | undefined): void {
 
 async function resultText({ project, plan, counts, state }: AppliedRun, secrets: readonly string[]): Promise<string> {
   const isDestroy = plan.mode === "destroy";
-  const result = `\n${resultLine(counts, isDestroy, !plan.origin.isRound)}\n`;
+  const result = `\n${resultLine(counts, isDestroy, !plan.metadata.isRound)}\n`;
   if (isDestroy || state.outputs.size === 0) return result;
   const outputs = concealSecretOutputs(await outputsAfter(plan, state, project), secrets);
-  const note = hidingNote(outputOrigins(outputs));
+  const note = hidingNote(secretLabelsInOutputs(outputs));
   const lines = outputLines(outputs, { showSensitive: false });
   return `${result}\nOutputs:\n\n${lines}${note === undefined ? "" : `\n${escapeLine(note)}\n`}`;
 }

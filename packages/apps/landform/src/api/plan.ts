@@ -103,7 +103,7 @@ export class LandformPlan {
     this.#content = content;
     contents.set(this, content);
     this.mode = content.plan.mode;
-    this.hasChanges = needsApply(content.plan) || content.plan.origin.isRound === true;
+    this.hasChanges = needsApply(content.plan) || content.plan.metadata.isRound === true;
     this.waiting = deferredBlocks(content.plan);
     this.rollouts = rolloutsOf(content);
     this.changes = changesOf(content);

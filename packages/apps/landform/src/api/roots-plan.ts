@@ -30,9 +30,9 @@ export async function publicPlan(content: RootsPlan, all: readonly Diagnostic[])
   for (const root of content.roots) {
     const { name, status, dependsOn, notes, shown, findings, warnings = [] } = root;
     if (shown === undefined) continue;
-    const origin = { ...shown.plan.origin, problem: onlyAPart };
+    const metadata = { ...shown.plan.metadata, problem: onlyAPart };
     const schemas = await planSchemas(shown.project, shown.plan);
-    const own = { project: shown.project, plan: { ...shown.plan, origin }, schemas };
+    const own = { project: shown.project, plan: { ...shown.plan, metadata }, schemas };
     const plan = new LandformPlan(own, [...warnings, ...findings]);
     roots.push({ name, status, dependsOn, notes, plan });
   }

@@ -12,8 +12,8 @@ export async function missingModules({ root, directory }: AnalyzedModule, worksp
   // With more callers than were asked for, one of the rest may have installed it.
   if (callers.length > fewCalls) return [];
   if (missing.length === 0) return [];
-  const { origin, directory: runsIn } = callers[0]?.environment ?? (await workspace.ownEnvironment(directory));
-  const other = `${origin === "unit" ? "the unit" : "the root module"} "${posix.relative(directory, runsIn)}"`;
+  const { definedBy, directory: runsIn } = callers[0]?.environment ?? (await workspace.ownEnvironment(directory));
+  const other = `${definedBy === "unit" ? "the unit" : "the root module"} "${posix.relative(directory, runsIn)}"`;
   const place = runsIn === directory ? "this directory" : other;
   return missing
     .filter(([name]) => !callers.some(({ node }) => node.children.has(name)))

@@ -13,12 +13,12 @@ export async function generatedUses(symbol: ConfigSymbol, workspace: Workspace):
   if (symbol.scope.endsWith(".hcl")) return [];
   const uses: GeneratedUse[] = [];
   for (const environment of await workspace.environments.of(symbol.scope))
-    for (const { name, content, origin } of environment.extraFiles) {
-      if (origin.kind !== "generated" || !Buffer.from(content).includes(nameOf(symbol))) continue;
+    for (const { name, content, addedBy } of environment.extraFiles) {
+      if (addedBy.kind !== "generated" || !Buffer.from(content).includes(nameOf(symbol))) continue;
       const { root, extraFiles } = await workspace.moduleIn(environment);
       const file = extraFiles.find(({ path }) => path.endsWith(`/${name}`));
       const found = file ? occurrencesInConfiguration(file, root).filter((each) => sameSymbol(each, symbol)) : [];
-      uses.push(...found.map(({ role }) => ({ block: origin.block, isDeclaration: role === "declaration" })));
+      uses.push(...found.map(({ role }) => ({ block: addedBy.block, isDeclaration: role === "declaration" })));
     }
   return uses;
 }

@@ -36,7 +36,7 @@ export async function declarationsOf(symbol: ConfigSymbol, workspace: Workspace)
 /** A module's configuration files, and those that the followed unit copies into it. */
 async function filesOfModule(directory: string, workspace: Workspace): Promise<readonly string[]> {
   const { extraFiles } = await workspace.ownEnvironment(directory);
-  const copied = extraFiles.flatMap(({ origin }) => (origin.kind === "copied" ? origin.path : []));
+  const copied = extraFiles.flatMap(({ addedBy }) => (addedBy.kind === "copied" ? addedBy.path : []));
   return [...(await configurationIn(directory, workspace)), ...copied];
 }
 

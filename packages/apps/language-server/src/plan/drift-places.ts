@@ -33,7 +33,7 @@ const title = "Keep the value from outside";
 export async function driftPlaces(
   project: Project,
   plan: Plan,
-  originOf: (file: string) => string,
+  originalOf: (file: string) => string,
 ): Promise<readonly DriftPlace[]> {
   const drifted = undoneDrift(plan).filter(({ leaves }) => leaves.length > 0);
   if (drifted.length === 0) return [];
@@ -48,7 +48,7 @@ export async function driftPlaces(
       const { range = blockRange(project, change), origins = [] } = cause.written ?? {};
       return [...(range ? [linesOf(range)] : []), ...origins.flatMap(originLines)].map((lines) => ({
         ...lines,
-        file: withSlashes(path.resolve(originOf(lines.file))),
+        file: withSlashes(path.resolve(originalOf(lines.file))),
         value,
       }));
     });

@@ -25,9 +25,9 @@ const width = 100;
 const mostErrors = 5;
 
 export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
-  const { project, plan, diagnostics, sources, readAt, originOf = (file) => file } = planned;
+  const { project, plan, diagnostics, sources, readAt, originalOf = (file) => file } = planned;
   const prefixes = new Map<string, string[]>();
-  if (project !== undefined) addCalls(project.root, "", prefixes, originOf);
+  if (project !== undefined) addCalls(project.root, "", prefixes, originalOf);
   if (project === undefined || plan === undefined || hasErrors(diagnostics)) {
     const errors = diagnostics
       .filter(({ severity }) => severity === "error")
@@ -36,7 +36,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
     // A unit is planned in a copy of its module.
     const inOriginalFile = ({ subject, ...error }: Diagnostic): Diagnostic =>
       subject
-        ? { ...error, subject: { filename: originOf(subject.filename), start: subject.start, end: subject.end } }
+        ? { ...error, subject: { filename: originalOf(subject.filename), start: subject.start, end: subject.end } }
         : error;
     const text = `Plan failed: ${errors[0]?.summary}`;
     return {
@@ -59,7 +59,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
     prefixes,
     outcomeOf: reviewed.details && blockOutcomes(reviewed.details),
     errors: [],
-    drift: await driftPlaces(project, plan, originOf),
+    drift: await driftPlaces(project, plan, originalOf),
   };
 }
 
@@ -74,8 +74,8 @@ function addCalls(
   { module, children }: ModuleNode,
   prefix: string,
   prefixes: Map<string, string[]>,
-  originOf: (file: string) => string,
+  originalOf: (file: string) => string,
 ): void {
-  addToGroup(prefixes, withSlashes(path.resolve(originOf(module.directory))), prefix);
-  for (const [name, child] of children) addCalls(child, `${prefix}module.${name}.`, prefixes, originOf);
+  addToGroup(prefixes, withSlashes(path.resolve(originalOf(module.directory))), prefix);
+  for (const [name, child] of children) addCalls(child, `${prefix}module.${name}.`, prefixes, originalOf);
 }

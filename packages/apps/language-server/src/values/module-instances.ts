@@ -70,7 +70,7 @@ async function rootInstance({ module, node, ...use }: Use, workspace: Workspace)
   const fromEnvironment = environmentInputs(root.module, environment);
   const input = (variable: string): Value | undefined => fromChosen(variable) ?? fromEnvironment(variable);
   const values = new ModuleValues(root, { ...surroundings, workspace: name, workingDirectory }, input);
-  if (environment.origin !== "default") return { values, label: environment.name };
+  if (environment.definedBy !== "default") return { values, label: environment.name };
   const folder = pathInFolder(module.directory, workspace) ?? path.posix.basename(module.directory);
   return { values, label: node === root ? "" : folder };
 }

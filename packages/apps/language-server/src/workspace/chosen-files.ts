@@ -16,7 +16,7 @@ export async function withChosenFiles(
 ): Promise<WithChosenFiles> {
   const paths = settings.variableFiles.map((name) => withSlashes(path.resolve(environment.directory, name)));
   const chosen = await readSourceFiles(paths, files);
-  const isReplaced = chosen.length > 0 && environment.origin === "variableFile";
+  const isReplaced = chosen.length > 0 && environment.definedBy === "variableFile";
   return { environment: isReplaced ? withoutInferredFile(environment) : environment, chosen };
 }
 
@@ -29,7 +29,7 @@ function withoutInferredFile(environment: Environment): Environment {
   return {
     ...environment,
     name: environment.name.replace(/ \([^()]*\)$/, ""),
-    origin: "default",
+    definedBy: "default",
     variableFiles: environment.variableFiles.slice(0, -1),
     values: new Map(values),
   };

@@ -73,12 +73,12 @@ export class Environments {
     if (isBuffer(directory)) return [alone(directory)];
     const home = this.#repositoryOf(directory);
     const own = (await this.#besideUnit(directory)) ?? (await home.environmentsOf(directory));
-    const isUsed = ({ origin, moduleDirectory }: Environment): boolean =>
-      origin !== "default" || moduleDirectory !== directory;
+    const isUsed = ({ definedBy, moduleDirectory }: Environment): boolean =>
+      definedBy !== "default" || moduleDirectory !== directory;
     const others = this.tops.map((top) => this.#open(top)).filter((repository) => repository !== home);
     const fromOthers = (await Promise.all(others.map((each) => each.environmentsOf(directory))))
       .flat()
-      .filter(({ directory: root, origin }) => root !== directory || origin === "unit");
+      .filter(({ directory: root, definedBy }) => root !== directory || definedBy === "unit");
     if (fromOthers.length > 0) return [...own.filter(isUsed), ...fromOthers];
     return own.length > 0 ? own : [alone(directory)];
   }
@@ -177,8 +177,8 @@ export class Environments {
 function indexOf(environments: readonly Environment[]): Index {
   const index: Index = { units: new Map(), readers: new Map(), assignments: new Map() };
   for (const environment of environments) {
-    const { origin, directory, template = directory } = environment;
-    if (origin === "unit")
+    const { definedBy, directory, template = directory } = environment;
+    if (definedBy === "unit")
       for (const each of new Set([directory, template])) addToGroup(index.units, each, environment);
     for (const { path } of environment.variableFiles) addToGroup(index.readers, path, environment);
     for (const [name, given] of environment.values)

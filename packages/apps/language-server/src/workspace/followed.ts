@@ -13,7 +13,7 @@ export function followed(environments: readonly Environment[], chosen: string): 
   const best = Math.max(...likeness);
   const nearest = environments.filter((_, index) => likeness[index] === best);
   return [...Map.groupBy(nearest, ({ moduleDirectory }) => moduleDirectory).values()].flatMap(
-    (own) => own.find(({ origin }) => origin === "default") ?? own.slice(0, 1),
+    (own) => own.find(({ definedBy }) => definedBy === "default") ?? own.slice(0, 1),
   );
 }
 

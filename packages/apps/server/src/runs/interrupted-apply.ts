@@ -18,7 +18,7 @@ import { readArtifact } from "../store/run-artifacts.js";
 import { findRun } from "../store/runs.js";
 import { secretsAt } from "../store/secret-spans.js";
 import { carriesJournal, parseJson } from "../store/state-file.js";
-import { findStateVersion, readState, type StateOrigin, sealState } from "../store/state-versions.js";
+import { findStateVersion, readState, type StateAuthorship, sealState } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { RunChange } from "./change-run.js";
@@ -42,8 +42,8 @@ export async function recoverWorkspace(transaction: Transaction, workspace: Work
   const kept = { batches, snapshot: await readState(transaction, workspace.stateVersionId) };
   const run = await lastStartedApply(transaction, workspace.id);
   const version = run && kept.snapshot === undefined ? await plannedVersion(transaction, run.id) : undefined;
-  const origin = { runId: run?.id ?? null, createdBy: run?.createdBy ?? "landform" };
-  return save(transaction, workspace, kept, await recoverKept(kept, version), origin);
+  const authorship = { runId: run?.id ?? null, createdBy: run?.createdBy ?? "landform" };
+  return save(transaction, workspace, kept, await recoverKept(kept, version), authorship);
 }
 
 interface Settlement {
@@ -118,19 +118,19 @@ async function save(
   workspace: Workspace,
   before: KeptState,
   after: KeptState,
-  origin: Pick<StateOrigin, "runId" | "createdBy">,
+  authorship: Pick<StateAuthorship, "runId" | "createdBy">,
 ): Promise<Workspace> {
   for (const name of before.batches.keys())
     if (!after.batches.has(name)) await deleteJournalEntry(transaction, workspace.id, name);
   if (after.snapshot === undefined || after.snapshot === before.snapshot) return workspace;
   const { secretSpans = [] } = (await findStateVersion(transaction, workspace.stateVersionId)) ?? {};
-  const { frozen, present } = await variablesOfRun(transaction, origin.runId ?? "", workspace);
+  const { frozen, present } = await variablesOfRun(transaction, authorship.runId ?? "", workspace);
   const secrets = new Set([
     ...secretsAt(Buffer.from(before.snapshot ?? []), secretSpans),
     ...[...frozen, ...present].filter(({ isSensitive }) => isSensitive).flatMap(secretsIn),
   ]);
   const state = await sealState(transaction.keys, newId("sv"), Buffer.from(after.snapshot), [...secrets]);
-  await replaceState(transaction, workspace, state, origin);
+  await replaceState(transaction, workspace, state, authorship);
   return workspaceForUpdate(transaction, workspace.id);
 }
 

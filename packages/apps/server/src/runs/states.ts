@@ -9,7 +9,7 @@ import {
   findStateVersion,
   readState,
   type SealedState,
-  type StateOrigin,
+  type StateAuthorship,
   type StateVersion,
   saveStateVersion,
   sealState,
@@ -26,18 +26,18 @@ export async function replaceState(
   transaction: Transaction,
   workspace: Workspace,
   { summary, ...state }: SealedState,
-  origin: Omit<StateOrigin, "workspaceId">,
+  authorship: Omit<StateAuthorship, "workspaceId">,
 ): Promise<StateVersion> {
   const { id: workspaceId } = workspace;
-  const version = await saveStateVersion(transaction, { workspaceId, ...origin, ...state });
+  const version = await saveStateVersion(transaction, { workspaceId, ...authorship, ...state });
   const changed = await updateWorkspace(transaction, workspace, {
     ...summary,
     stateVersionId: version.id,
     resourceCount: version.resourceCount,
   });
-  if (!origin.runId) await recordClientWrite(transaction, version, workspace.stateVersionId);
+  if (!authorship.runId) await recordClientWrite(transaction, version, workspace.stateVersionId);
   // The outputs of a run count when it has ended, and has triggered its dependents' runs.
-  if (!origin.runId) await recordOutputs(transaction, changed, workspace.stateVersionId);
+  if (!authorship.runId) await recordOutputs(transaction, changed, workspace.stateVersionId);
   for (const { id } of await unfinishedRuns(transaction, workspace, ["planned_and_saved"]))
     await (await RunChange.begin(transaction, id))?.end("discarded", {
       comment: "The state has changed since this plan.",

@@ -3,7 +3,7 @@ import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 import type { RunKind } from "../database/schema.js";
 
-interface Origin {
+interface MentionBase {
   readonly id: string;
   readonly workspace: { readonly id: string; readonly name: string };
   /** Null if the server has made it, or an earlier release has not recorded the name. */
@@ -12,7 +12,7 @@ interface Origin {
 }
 
 /** What a text can say about a run, a state version or a configuration in place of its ID. */
-export type Mention = Origin &
+export type Mention = MentionBase &
   (
     | { readonly kind: "run"; readonly runKind: RunKind; readonly commit: string | null }
     | { readonly kind: "state"; readonly serial: number }
@@ -33,7 +33,7 @@ export async function findMentions(
   return (await Promise.all(found)).flat();
 }
 
-const workspace = sql<Origin["workspace"]>`jsonb_build_object('id', workspaces.id, 'name', workspaces.name)`.as(
+const workspace = sql<MentionBase["workspace"]>`jsonb_build_object('id', workspaces.id, 'name', workspaces.name)`.as(
   "workspace",
 );
 

@@ -38,7 +38,7 @@ export interface SealedState
 }
 
 /** Who stores a version, and why. */
-export type StateOrigin = Pick<StateVersion, "workspaceId" | "createdBy"> &
+export type StateAuthorship = Pick<StateVersion, "workspaceId" | "createdBy"> &
   Partial<Pick<StateVersion, "runId" | "isForced" | "restoredFrom">>;
 
 const selected = [
@@ -120,7 +120,7 @@ export async function sealState(
 /** Create a version, or add the content to one that was announced without it. */
 export function saveStateVersion(
   store: Store,
-  version: StateOrigin & (Omit<SealedState, "summary"> | Pick<SealedState, "id" | "serial" | "lineage" | "md5">),
+  version: StateAuthorship & (Omit<SealedState, "summary"> | Pick<SealedState, "id" | "serial" | "lineage" | "md5">),
 ): Promise<StateVersion> {
   return store.query
     .insertInto("stateVersions")

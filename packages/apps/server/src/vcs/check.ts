@@ -9,7 +9,7 @@ import type { RepositoryLink } from "../store/repository-links.js";
 import { readCurrentArtifacts } from "../store/run-artifacts.js";
 import { listAllVariables, type Variable } from "../store/variables.js";
 import type { Workspace } from "../store/workspaces.js";
-import type { Origin } from "./commit-runs.js";
+import type { CommitSource } from "./commit-runs.js";
 import { repositoriesOf } from "./open-forge.js";
 import { type Snapshot, takeSnapshot, withAttributedFiles } from "./snapshot.js";
 import { withSubmodules } from "./submodules.js";
@@ -106,7 +106,7 @@ export class Check {
     return this.#tags;
   }
 
-  originOf(branch: string): Origin {
+  commitSourceOf(branch: string): CommitSource {
     const { connection, repository, defaultBranch } = this.#parts;
     return { connection, identifier: repository.identifier, branch, isDefaultBranch: branch === defaultBranch };
   }

@@ -6,7 +6,7 @@ import { startGroup } from "../runs/group/start-group.js";
 import type { GroupMember } from "../store/run-groups.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Check } from "./check.js";
-import { ingressAttributesOf, type Origin } from "./commit-runs.js";
+import { type CommitSource, ingressAttributesOf } from "./commit-runs.js";
 import { refuseIfIncomplete, type Snapshot } from "./snapshot.js";
 
 export interface CommitMember
@@ -30,13 +30,13 @@ const noFiles = Buffer.alloc(0);
 export async function startCommitGroup(
   transaction: Transaction,
   { repository }: Check,
-  origin: Origin,
+  commitSource: CommitSource,
   members: readonly CommitMember[],
 ): Promise<void> {
   const requests = members.map(({ workspace, snapshot, ...member }) => {
     const usable = refuseIfIncomplete(workspace, snapshot);
     const files = {
-      ingress: ingressAttributesOf(snapshot, origin),
+      ingress: ingressAttributesOf(snapshot, commitSource),
       archive: snapshot.kind === "files" ? snapshot.archive : noFiles,
     };
     return { ...member, files, filesRefusal: usable.kind === "refused" ? usable.reason : null };
@@ -44,14 +44,14 @@ export async function startCommitGroup(
   const { ingress = null } = requests[0]?.files ?? {};
   const group = {
     organization: repository.organization,
-    kind: origin.pull ? "plan" : "apply",
+    kind: commitSource.pull ? "plan" : "apply",
     message: messageOf(ingress),
     createdBy: "repository",
     creatorTokenId: null,
     autoApply: true,
     repositoryId: repository.id,
     commitId: ingress?.commit ?? null,
-    pullNumber: origin.pull?.number ?? null,
+    pullNumber: commitSource.pull?.number ?? null,
   } as const;
   await startGroup(transaction, group, requests);
 }

@@ -8,7 +8,7 @@ import type { Workspace } from "../store/workspaces.js";
 import type { Snapshot } from "./snapshot.js";
 
 /** Where a commit comes from. */
-export interface Origin {
+export interface CommitSource {
   readonly connection: ForgeConnection;
   readonly identifier: string;
   readonly branch: string;
@@ -25,22 +25,22 @@ export async function saveCommit(
   transaction: Transaction,
   workspace: Workspace,
   snapshot: Snapshot,
-  origin: Origin,
-  isSpeculative = origin.pull !== undefined,
+  commitSource: CommitSource,
+  isSpeculative = commitSource.pull !== undefined,
 ): Promise<Configuration> {
   const configuration = await createConfiguration(transaction, {
     workspaceId: workspace.id,
     isSpeculative,
     isProvisional: snapshot.kind === "refused",
     queuesRun: false,
-    ingress: ingressAttributesOf(snapshot, origin),
+    ingress: ingressAttributesOf(snapshot, commitSource),
   });
   return saveArchive(transaction, configuration, snapshot.kind === "files" ? snapshot.archive : Buffer.alloc(0));
 }
 
 export function ingressAttributesOf(
   snapshot: Snapshot,
-  { connection, identifier, branch, isDefaultBranch, tag, pull, mergedPull }: Origin,
+  { connection, identifier, branch, isDefaultBranch, tag, pull, mergedPull }: CommitSource,
 ): Ingress {
   const { commit } = snapshot;
   const submoduleRepositories = snapshot.kind === "files" ? snapshot.submoduleRepositories : undefined;

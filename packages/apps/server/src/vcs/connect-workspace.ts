@@ -8,7 +8,7 @@ import { type Configuration, currentConfiguration } from "../store/configuration
 import { hintWorkspace, useRepository } from "../store/repositories.js";
 import { deleteLink, findLink, type RepositoryLink, recordDue, saveLink } from "../store/repository-links.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
-import { type Origin, saveCommit } from "./commit-runs.js";
+import { type CommitSource, saveCommit } from "./commit-runs.js";
 import { keyOfTag, matchingTags } from "./follow-tags.js";
 import { type Account, askForge, connectionOf, repositoriesOf } from "./open-forge.js";
 import { refuseIfIncomplete, type Snapshot, takeSnapshot } from "./snapshot.js";
@@ -20,7 +20,7 @@ type Target = Pick<RepositoryLink, (typeof targetMembers)[number]>;
 
 interface Head {
   readonly snapshot: Snapshot;
-  readonly origin: Origin;
+  readonly commitSource: CommitSource;
   readonly seen: Pick<RepositoryLink, "seenCommit" | "seenTags">;
 }
 
@@ -45,7 +45,8 @@ export async function saveWithLink(
   const isNew = targetMembers.some((name) => target?.[name] !== before?.[name]);
   const head = target && isNew ? await readHead(database, organization, target) : undefined;
   const saveBoth = async (transaction: Transaction): Promise<Workspace> => {
-    const repository = head && (await useRepository(transaction, head.origin.connection, head.origin.identifier));
+    const repository =
+      head && (await useRepository(transaction, head.commitSource.connection, head.commitSource.identifier));
     const workspace = await save(transaction);
     // A changed setting can change which pull requests affect the workspace.
     await hintWorkspace(transaction, workspace.id);
@@ -60,11 +61,11 @@ export async function saveWithLink(
       await saveLink(transaction, link, head.seen);
       return workspace;
     }
-    checkUsable(refuseIfIncomplete(workspace, head.snapshot), head.origin);
+    checkUsable(refuseIfIncomplete(workspace, head.snapshot), head.commitSource);
     await deleteLink(transaction, workspace.id);
     await saveLink(transaction, link, head.seen);
     await hintWorkspace(transaction, workspace.id);
-    const configuration = await saveCommit(transaction, workspace, head.snapshot, head.origin);
+    const configuration = await saveCommit(transaction, workspace, head.snapshot, head.commitSource);
     if (triggersOf(workspace)["queue-all-runs"] === true) {
       await recordDue(transaction, [workspace.id], head.snapshot.commit.id);
       await startCommitRun(transaction, workspace, configuration, head.snapshot);
@@ -89,10 +90,12 @@ export async function newestCommit(
   if (link === undefined) return undefined;
   const current = await currentConfiguration(database, workspace.id);
   if (link.tagsRegex !== "" && current?.ingress?.tag !== undefined) return current;
-  const { snapshot, origin } = await readHead(database, workspace.organization, link);
-  checkUsable(refuseIfIncomplete(workspace, snapshot), origin);
+  const { snapshot, commitSource } = await readHead(database, workspace.organization, link);
+  checkUsable(refuseIfIncomplete(workspace, snapshot), commitSource);
   if (current?.ingress?.commit === snapshot.commit.id) return current;
-  return database.transaction((transaction) => saveCommit(transaction, workspace, snapshot, origin, isSpeculative));
+  return database.transaction((transaction) =>
+    saveCommit(transaction, workspace, snapshot, commitSource, isSpeculative),
+  );
 }
 
 async function targetOf(
@@ -118,7 +121,7 @@ async function readHead(database: Database, organization: string, target: Target
     const tags = tagsRegex === "" ? [] : await matchingTags(await forge.tags(), tagsRegex);
     const tag = tags.at(-1);
     const branch = tag ? "" : target.branch || defaultBranch;
-    const origin = {
+    const commitSource = {
       connection,
       identifier,
       branch,
@@ -129,12 +132,12 @@ async function readHead(database: Database, organization: string, target: Target
     const snapshot = hasSubmodules
       ? await withSubmodules(own, identifier, repositoriesOf(database, connection, identifier, signal))
       : own;
-    checkUsable(snapshot, origin);
-    return { snapshot, origin, seen: { seenCommit: snapshot.commit.id, seenTags: tags.map(keyOfTag) } };
+    checkUsable(snapshot, commitSource);
+    return { snapshot, commitSource, seen: { seenCommit: snapshot.commit.id, seenTags: tags.map(keyOfTag) } };
   });
 }
 
-function checkUsable(snapshot: Snapshot, { identifier, branch, tag = branch }: Origin): void {
+function checkUsable(snapshot: Snapshot, { identifier, branch, tag = branch }: CommitSource): void {
   if (snapshot.kind === "refused")
     throw new RequestError(422, `The archive of ${identifier} at ${tag} was refused: ${snapshot.reason}.`);
 }

@@ -52,10 +52,10 @@ export async function followTags(check: Check, link: RepositoryLink): Promise<vo
       now.seenTags.includes(keyOfTag(tag))
     )
       return;
-    const origin = { ...check.originOf(""), tag: tag.name };
+    const commitSource = { ...check.commitSourceOf(""), tag: tag.name };
     if (!(await awaitsFirstRun(transaction, workspace))) await recordDue(transaction, [workspace.id], tag.commit);
     if (now.isRestored) await markRestored(transaction, [workspace.id]);
-    const problem = await startRun(transaction, workspace, refuseIfIncomplete(workspace, snapshot), origin);
+    const problem = await startRun(transaction, workspace, refuseIfIncomplete(workspace, snapshot), commitSource);
     await recordSeen(transaction, workspace.id, { seenCommit: tag.commit, seenTags: tags.map(keyOfTag), problem });
     await compareWorkspaces(transaction, [workspace.id]);
   });

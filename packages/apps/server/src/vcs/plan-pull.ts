@@ -111,7 +111,7 @@ async function startPlans(
     const hasOwnChanges = isAffected ?? before.get(id)?.hasOwnChanges ?? Boolean(plans.get(id)?.runId);
     return snapshot ? { ...member, snapshot, hasOwnChanges, ...(!outdated.has(id) && kept) } : [];
   });
-  await startCommitGroup(transaction, check, { ...check.originOf(pull.headBranch), pull }, requests);
+  await startCommitGroup(transaction, check, { ...check.commitSourceOf(pull.headBranch), pull }, requests);
 }
 
 /** The IDs of the workspaces whose plans are outdated. Each of `members` must come after its dependencies. */
@@ -164,7 +164,7 @@ async function startPlan(
   if (!triggersOf(workspace)["speculative-enabled"])
     return { refusal: "This workspace plans no pull requests, because its speculative-enabled is off." };
   const configuration = await saveCommit(transaction, workspace, snapshot, {
-    ...check.originOf(pull.headBranch),
+    ...check.commitSourceOf(pull.headBranch),
     pull,
   });
   try {

@@ -13,7 +13,7 @@ import { type GroupMember, groupOfPull, listMembers, unstartedMembers } from "..
 import { lockWorkspaces, markRestored, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check, Follower } from "./check.js";
 import { plansPullRequests, startCommitGroup } from "./commit-groups.js";
-import { type Origin, saveCommit } from "./commit-runs.js";
+import { type CommitSource, saveCommit } from "./commit-runs.js";
 import { ignoreNotFound } from "./open-forge.js";
 import { refuseIfIncomplete, type Snapshot, takeSnapshot } from "./snapshot.js";
 import { markPlansOutdated, unshownFiles } from "./unshown-files.js";
@@ -51,14 +51,14 @@ export async function startRunsOfCommit(
 ): Promise<void> {
   const decisions = await decideRunsForCommit(check, place, newCommits);
   const mergedPull = await pullMergedAs(check.database, check.repository.id, place.branch, place.commit);
-  const origin = { ...check.originOf(place.branch), mergedPull };
+  const commitSource = { ...check.commitSourceOf(place.branch), mergedPull };
   await check.write(async (transaction) => {
     const links = new Map((await listLinks(transaction, check.repository.id)).map((link) => [link.workspaceId, link]));
     const current = decisions.filter(({ link, from }) => {
       const now = links.get(link.workspaceId);
       return now?.seenCommit === from && now.branch === link.branch && now.tagsRegex === "";
     });
-    const alone = await startGroupIfNeeded(transaction, check, { ...place, origin }, current);
+    const alone = await startGroupIfNeeded(transaction, check, { ...place, commitSource }, current);
     for (const { workspace, pull, isUnshown, reviewFiles } of current) {
       if (isUnshown) await markPlansOutdated(transaction, workspace.id, place.remaining);
       if (pull && reviewFiles.length > 0) await updatePullPlan(transaction, pull, workspace.id, { reviewFiles });
@@ -70,7 +70,7 @@ export async function startRunsOfCommit(
     );
     for (const { workspace: known, snapshot } of alone) {
       const workspace = await workspaceForUpdate(transaction, known.id);
-      const problem = await startRun(transaction, workspace, refuseIfIncomplete(workspace, snapshot), origin);
+      const problem = await startRun(transaction, workspace, refuseIfIncomplete(workspace, snapshot), commitSource);
       if (problem !== null) await recordSeen(transaction, workspace.id, { problem });
     }
     await compareWorkspaces(
@@ -116,7 +116,7 @@ async function decideRunsForCommit(
 async function startGroupIfNeeded(
   transaction: Transaction,
   check: Check,
-  { commit, origin }: CommitOnBranch & { readonly origin: Origin },
+  { commit, commitSource }: CommitOnBranch & { readonly commitSource: CommitSource },
   decisions: readonly Decision[],
 ): Promise<readonly Decision[]> {
   const byId = new Map(decisions.map((decision) => [decision.workspace.id, decision]));
@@ -144,7 +144,7 @@ async function startGroupIfNeeded(
     const decision = byId.get(member.workspaceId);
     return decision ? { ...member, snapshot: decision.snapshot, hasOwnChanges: decision.hasOwnChanges } : [];
   });
-  await startCommitGroup(transaction, check, origin, members);
+  await startCommitGroup(transaction, check, commitSource, members);
   return affected.filter(({ workspace }) => !required.includes(workspace));
 }
 
@@ -162,11 +162,11 @@ export async function startRun(
   transaction: Transaction,
   workspace: Workspace,
   snapshot: Snapshot,
-  origin: Origin,
+  commitSource: CommitSource,
 ): Promise<string | null> {
   if (await awaitsFirstRun(transaction, workspace))
     return `${workspace.name} has queue-all-runs turned off, so its first run must be started by hand.`;
-  const configuration = await saveCommit(transaction, workspace, snapshot, origin);
+  const configuration = await saveCommit(transaction, workspace, snapshot, commitSource);
   try {
     await startCommitRun(transaction, workspace, configuration, snapshot);
     return null;

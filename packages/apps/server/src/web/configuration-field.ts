@@ -37,16 +37,16 @@ export async function uploadLine(request: RunPageRequest, configuration: Configu
   const { id, ingress } = configuration;
   if (ingress !== null) return false;
   const firstId = (await firstRunOfConfiguration(database, id)) ?? run.id;
-  if (firstId === run.id) return notice("neutral", originOf(configuration));
+  if (firstId === run.id) return notice("neutral", describeUploader(configuration));
   const wording = await loadWording(request, workspace.organization, [firstId]);
-  return notice("neutral", html`${originOf(configuration)} First used in ${wording.reason(firstId)}.`);
+  return notice("neutral", html`${describeUploader(configuration)} First used in ${wording.reason(firstId)}.`);
 }
 
 async function describeUpload(store: Store, upload: Configuration): Promise<Html> {
   const last = await lastRunOfConfiguration(store, upload.id);
-  return html`${originOf(upload)} ${last ? html`Its last run: ${statusBadge(last)}` : "It has no run."}`;
+  return html`${describeUploader(upload)} ${last ? html`Its last run: ${statusBadge(last)}` : "It has no run."}`;
 }
 
-function originOf({ createdAt, uploadedBy }: Configuration): Html {
+function describeUploader({ createdAt, uploadedBy }: Configuration): Html {
   return html`Uploaded ${time(createdAt)}${uploadedBy !== null && ` by ${uploadedBy}`}.`;
 }

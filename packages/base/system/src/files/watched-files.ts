@@ -28,11 +28,11 @@ interface Watched {
  */
 export class WatchedFiles {
   readonly #watched = new Map<string, Watched>();
-  #originsOf: (file: string) => readonly string[] = () => [];
+  #originalsOf: (file: string) => readonly string[] = () => [];
 
   /** From now on, also watch the paths that each added path may be a copy of. */
-  followCopies(originsOf: (file: string) => readonly string[]): void {
-    this.#originsOf = originsOf;
+  followCopies(originalsOf: (file: string) => readonly string[]): void {
+    this.#originalsOf = originalsOf;
   }
 
   /** Watch the content of a file, which need not exist. */
@@ -105,7 +105,7 @@ export class WatchedFiles {
     variant = "",
   ): Watched {
     const at = path.resolve(given);
-    for (const origin of this.#originsOf(at)) this.#add(kind, origin, stamp, directories, variant);
+    for (const original of this.#originalsOf(at)) this.#add(kind, original, stamp, directories, variant);
     const key = `${kind}${variant} ${at}`;
     const watched = this.#watched.get(key) ?? {
       kind,

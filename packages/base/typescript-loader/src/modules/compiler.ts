@@ -4,10 +4,10 @@ import vm from "node:vm";
 import type { createJiti } from "jiti";
 import { instrumentAttempts } from "../instrument/attempts.js";
 import { instrumentationVersion } from "../instrument/babel.js";
+import { markCodeKind } from "../instrument/code-kind-marks.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { instrumentCopy } from "../instrument/function-copy.js";
 import { awaitImports, instrumentImports, keepImports } from "../instrument/imports.js";
-import { markOrigin } from "../instrument/origin-marks.js";
 import { parseScript, parseTypeScript, transpiledMark } from "../instrument/parse.js";
 import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { stopClock } from "../time-limit.js";
@@ -21,10 +21,10 @@ const plugins = {
     instrumentControlFlow,
     instrumentAttempts,
     instrumentOperations,
-    markOrigin("checked"),
+    markCodeKind("checked"),
   ],
   plain: [instrumentImports, instrumentControlFlow],
-  package: [instrumentImports, markOrigin("package")],
+  package: [instrumentImports, markCodeKind("package")],
 };
 
 export type Treatment = keyof typeof plugins;

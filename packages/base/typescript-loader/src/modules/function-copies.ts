@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { copyDirective, type Original, originalName } from "../instrument/function-copy.js";
 import { ownDirectory } from "../isolation/own-frames.js";
 import type { Loader } from "../loader.js";
-import type { Callable, Origin } from "../operations.js";
+import type { Callable, CodeKind } from "../operations.js";
 import { type Closure, closureOf, hiddenMembersOf } from "./closures.js";
 import { copyMembers } from "./copied-members.js";
 import { dependsOnLandform, isDeclaredModule, packageDirectory } from "./packages.js";
@@ -13,7 +13,7 @@ import { dependsOnLandform, isDeclaredModule, packageDirectory } from "./package
 export class FunctionCopies {
   readonly #loader: Loader;
   readonly #file: string;
-  readonly #known = new Map<object, { readonly origin: Origin; readonly copy?: Callable }>();
+  readonly #known = new Map<object, { readonly codeKind: CodeKind; readonly copy?: Callable }>();
   readonly #originals = new Map<unknown, Callable>();
   readonly #proxies = new WeakMap<object, object>();
   readonly #forLandform = new Map<string, boolean>();
@@ -32,8 +32,8 @@ export class FunctionCopies {
     return known.copy;
   }
 
-  originOf(callee: object): Origin {
-    return this.#known.get(callee)?.origin ?? "builtIn";
+  codeKindOf(callee: object): CodeKind {
+    return this.#known.get(callee)?.codeKind ?? "builtIn";
   }
 
   /** Whether landform's own code is in other files than the program, as it is unless the two are bundled together. */
@@ -69,19 +69,19 @@ export class FunctionCopies {
     return result;
   }
 
-  #examine(callee: Callable): { readonly origin: Origin; readonly copy?: Callable } {
+  #examine(callee: Callable): { readonly codeKind: CodeKind; readonly copy?: Callable } {
     const isProgram = this.#known.size === 0;
-    if (this.#loader.modules.packages.originOf(callee) === "package" && !Object.hasOwn(callee, "caller"))
-      return { origin: "package" };
+    if (this.#loader.modules.packages.codeKindOf(callee) === "package" && !Object.hasOwn(callee, "caller"))
+      return { codeKind: "package" };
     const { file, isBuiltIn, variables } = closureOf(callee);
-    if (isBuiltIn) return { origin: "builtIn" };
+    if (isBuiltIn) return { codeKind: "builtIn" };
     if (isProgram) this.#ownDirectory = (file ?? "").startsWith(ownDirectory()) ? undefined : ownDirectory();
     else if (!this.isUsersFile(file ?? "")) {
       const isInstalled = packageDirectory(file?.replaceAll(path.sep, "/") ?? "") !== undefined;
-      return { origin: isInstalled ? "package" : "builtIn" };
+      return { codeKind: isInstalled ? "package" : "builtIn" };
     }
     const text = Function.prototype.toString.call(callee);
-    this.#known.set(callee, { origin: "checked" });
+    this.#known.set(callee, { codeKind: "checked" });
     const name = isProgram ? this.#file : `${this.#file} (${callee.name || "function"} ${this.#known.size})`;
     const originalFile = file ?? path.resolve(this.#file);
     // Beside the original, so that relative imports and assets are found.
@@ -89,10 +89,10 @@ export class FunctionCopies {
     this.#loader.files.addEntry(filename, name, Buffer.from(text));
     const original = this.#original(callee, text, originalFile, variables);
     const copy = this.#compile(filename, text, variables, original, isNonStrict(originalFile));
-    if (!isCallable(copy)) return { origin: "builtIn" };
+    if (!isCallable(copy)) return { codeKind: "builtIn" };
     this.#originals.set(copy, callee);
     copyMembers(callee, copy, text);
-    return { origin: "checked", copy };
+    return { codeKind: "checked", copy };
   }
 
   #original(callee: Callable, text: string, file: string, variables: Closure["variables"]): Original {

@@ -1,4 +1,4 @@
-import { type Origin, originMark } from "../operations.js";
+import { type CodeKind, codeKindMark } from "../operations.js";
 
 /** Tells which functions and objects come from the packages that one module system has loaded. */
 export class PackageValues {
@@ -23,12 +23,12 @@ export class PackageValues {
     return this.#exported.has(object);
   }
 
-  originOf(value: object): Origin {
+  codeKindOf(value: object): CodeKind {
     const text = Function.prototype.toString.call(value);
-    if (text.includes(originMark("checked"))) return "checked";
+    if (text.includes(codeKindMark("checked"))) return "checked";
     if (text.endsWith("[native code] }")) return "builtIn";
     // Node's own functions are strict. Others that no file contains were made by `new Function`.
-    const isPackage = Object.hasOwn(value, "caller") || text.includes(originMark("package"));
+    const isPackage = Object.hasOwn(value, "caller") || text.includes(codeKindMark("package"));
     return isPackage || this.#scripts.some((source) => source.includes(text)) ? "package" : "builtIn";
   }
 }

@@ -1,6 +1,6 @@
 import { type AbsResource, configResourceOf, formatConfigResource, type InstanceKey } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
-import { attributeStep, concealingMarks, originsOf, type Path, type PathMarks, plainKey } from "@landform/cty";
+import { attributeStep, concealingMarks, type Path, type PathMarks, plainKey, secretLabelsOf } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Body } from "@landform/hcl";
@@ -17,8 +17,8 @@ import { isPosition, memberOf, objectOf, type Taint, union, wholly } from "./tai
 
 /** The stored values that come from a secret, although the state does not mark them. */
 export interface ConcealedParts {
-  /** The origin of a root output's secret. Undefined if it has none. */
-  readonly outputOrigin: (name: string) => string | undefined;
+  /** The label of a root output's secret. Undefined if it has none. */
+  readonly outputLabel: (name: string) => string | undefined;
   /** The marks for a resource's arguments and block types. */
   readonly argumentsOf: (address: AbsResource) => readonly PathMarks[];
   /** The marks for those of `paths` in a resource that come from a secret. */
@@ -59,7 +59,7 @@ export function concealedParts(
       : undefined;
   const all = nestsInDynamic(root) ? new ModuleTaints(root, undefined, { depth: 0, sensitiveNames }) : undefined;
   if (lost === undefined && all === undefined) return undefined;
-  const outputOrigin = (name: string) =>
+  const outputLabel = (name: string) =>
     isNewlyMarked?.(`output.${name}`) === false ? undefined : wholly([lost?.output(name) ?? false]) || undefined;
   const taintOfResource = (address: AbsResource): Taint => {
     const { module, resource } = address;
@@ -78,11 +78,11 @@ export function concealedParts(
   };
   const marksAt = (taint: Taint, paths: readonly Path[]): readonly PathMarks[] =>
     paths.flatMap((path) => {
-      const origin = wholly([namesOf(path).reduce(memberOf, taint)]);
-      return origin === false ? [] : [{ path, marks: concealingMarks(origin) }];
+      const secretLabel = wholly([namesOf(path).reduce(memberOf, taint)]);
+      return secretLabel === false ? [] : [{ path, marks: concealingMarks(secretLabel) }];
     });
   return {
-    outputOrigin,
+    outputLabel,
     among: (address, paths) => marksAt(taintOfResource(address), paths),
     argumentsOf(address) {
       const taint = taintOfResource(address);
@@ -192,7 +192,7 @@ function copyTaints(copies: NonNullable<Sources["copies"]>): ReadonlyMap<string,
     const found = paths.map(({ path, marks }) =>
       [address.key, ...path.map(plainKey)].reduceRight<Taint>(
         (inner, name) => objectOf([[String(name ?? "*"), inner]]),
-        originsOf(marks)[0] ?? false,
+        secretLabelsOf(marks)[0] ?? false,
       ),
     );
     taints.set(block, union([taints.get(block) ?? false, ...found]));

@@ -22,14 +22,14 @@ export interface ReceivedSecrets {
   /** By the address of a data block, the attribute that holds the outputs, and the names of the secret ones. */
   readonly reads: ReadonlyMap<string, { readonly attribute: string; readonly outputs: readonly string[] }>;
   /** Names the secret for people. `source` is the name of a variable, or a key of `reads`. */
-  readonly origin?: (source: string, output?: string) => string;
+  readonly secretLabel?: (source: string, output?: string) => string;
 }
 
-export function receivedOrigin({ origin }: ReceivedSecrets, source: string, output?: string): string {
-  return origin?.(source, output) ?? (output === undefined ? `var.${source}` : `output "${output}" of ${source}`);
+export function receivedLabel({ secretLabel }: ReceivedSecrets, source: string, output?: string): string {
+  return secretLabel?.(source, output) ?? (output === undefined ? `var.${source}` : `output "${output}" of ${source}`);
 }
 
-export function outputOrigin({ path }: ModuleNode, name: string): string {
+export function outputLabel({ path }: ModuleNode, name: string): string {
   return `the sensitive output "${name}" of ${formatModule(path)}`;
 }
 
@@ -80,7 +80,7 @@ export class ModuleTaints {
   output(name: string): Taint {
     const config = this.#node.module.outputs.get(name);
     const isFollowed = this.#parent !== undefined && (this.#trace.losesOutputs === true || this.#followsAll);
-    if (config?.sensitive === true && isFollowed) return outputOrigin(this.#node, name);
+    if (config?.sensitive === true && isFollowed) return outputLabel(this.#node, name);
     return this.#once(`output ${name}`, () => this.#of(config?.expression));
   }
 
@@ -147,8 +147,8 @@ export class ModuleTaints {
 
   #receivedTaint(source: string, output?: string): Taint {
     const { received, keys } = this.#trace;
-    const origin = received !== undefined && receivedOrigin(received, source, output);
-    return keys === "computed" ? collectionOf(origin) : origin;
+    const secretLabel = received !== undefined && receivedLabel(received, source, output);
+    return keys === "computed" ? collectionOf(secretLabel) : secretLabel;
   }
 
   #addressOf(resource: ResourceConfig): string {

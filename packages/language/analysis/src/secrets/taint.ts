@@ -3,7 +3,7 @@ import { type Expression, type SplatExpression, type Traversal, type TraversalSt
 
 /**
  * Which parts of a value come from a secret: none, all, or some members by name or position. The name `*` stands for any.
- * A string is the origin of the secret.
+ * A string is the label of the secret.
  */
 export type Taint = false | string | ReadonlyMap<string, Taint>;
 
@@ -103,7 +103,7 @@ export function isWhole(taint: Taint): taint is string {
   return typeof taint === "string";
 }
 
-/** The taint of a value that is computed from all of these: the first origin in any of their parts. */
+/** The taint of a value that is computed from all of these: the first label in any of their parts. */
 export function wholly(taints: readonly Taint[]): string | false {
   const first = taints.find((taint) => taint !== false) ?? false;
   return typeof first === "object" ? wholly([...first.values()]) : first;

@@ -159,10 +159,13 @@ export const assumeequal = defineFunction({
       return argumentError(0, "the value is not what it was assumed to be");
     }
     // What is equal to a value that may be shown may be shown itself; other marks tell where a value comes from.
-    const origins = withoutMarksDeepWithPaths(actual).paths.map(({ path, marks }) => ({ path, marks: lasting(marks) }));
+    const markedPaths = withoutMarksDeepWithPaths(actual).paths.map(({ path, marks }) => ({
+      path,
+      marks: lasting(marks),
+    }));
     return markAtPaths(
       expected,
-      origins.filter(({ marks }) => marks.size > 0),
+      markedPaths.filter(({ marks }) => marks.size > 0),
     );
   },
 });

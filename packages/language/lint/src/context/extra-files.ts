@@ -24,8 +24,8 @@ export function declaringFiles(environment: Environment): readonly ExtraFile[] {
 
 /** Where a user can edit the text at `range`. For a generated file, that is its `generate` block. */
 export function writtenAt(range: SourceRange, environment: Environment): SourceRange {
-  const origin = extraFileAt(range.filename, environment)?.origin;
-  return origin?.kind === "generated" ? origin.block : range;
+  const addedBy = extraFileAt(range.filename, environment)?.addedBy;
+  return addedBy?.kind === "generated" ? addedBy.block : range;
 }
 
 /** The extra file that source ranges place at `path`, where the disk does not have it. */

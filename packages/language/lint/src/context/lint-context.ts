@@ -54,7 +54,7 @@ export async function loadContext(given: readonly Environment[], options: LoadOp
 function inputPaths({ values, variableFiles, extraFiles }: Environment): readonly string[] {
   const ranges = [
     ...[...values.values()].flat().flatMap(({ range }) => range ?? []),
-    ...extraFiles.flatMap(({ origin }) => (origin.kind === "generated" ? origin.block : [])),
+    ...extraFiles.flatMap(({ addedBy }) => (addedBy.kind === "generated" ? addedBy.block : [])),
   ];
   return ranges.map(({ filename }) => filename).filter((name) => !variableFiles.some(({ path }) => path === name));
 }

@@ -23,10 +23,10 @@ export function runWithoutValues(module: AnalyzedModule): Run {
 
 /** The words that name an environment in a sentence, with the space before them. */
 export function usingWords({ environment, module }: Run): string {
-  const { origin, name, variableFiles } = environment;
-  const file = origin === "variableFile" ? variableFiles.at(-1) : undefined;
+  const { definedBy, name, variableFiles } = environment;
+  const file = definedBy === "variableFile" ? variableFiles.at(-1) : undefined;
   if (file !== undefined) return ` with ${relativePath(module.directory, file.path)}`;
-  return origin === "default" ? "" : ` in ${name}`;
+  return definedBy === "default" ? "" : ` in ${name}`;
 }
 
 /** The variable files of a run, except the generated ones. */

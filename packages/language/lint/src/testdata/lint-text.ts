@@ -46,14 +46,14 @@ export async function findingsOf(rule: Rule, texts: Texts, dialect?: Dialect): P
 }
 
 /** One environment for each variable file beside the module. `tests/e2e/cli/lint-environments.test.ts` has real ones. */
-export function contextOf(module: AnalyzedModule, origin: Environment["origin"] = "variableFile"): LintContext {
+export function contextOf(module: AnalyzedModule, definedBy: Environment["definedBy"] = "variableFile"): LintContext {
   const { environment: plain } = runWithoutValues(module);
   const environments = module.variableFiles.map((file): Environment => {
     const values = [...variablesIn(file)].map(([name, { expression, nameRange }]) => {
       const value = evaluate(expression, undefined, new DiagnosticList());
       return [name, [{ value, nameRange, range: expression.range }]] as const;
     });
-    return { ...plain, origin, variableFiles: [file], values: new Map(values) };
+    return { ...plain, definedBy, variableFiles: [file], values: new Map(values) };
   });
   return { environments };
 }

@@ -82,7 +82,7 @@ function plannedInstancesOf(
   root: DriftedRoot,
   tracer: PlanTracer,
 ): readonly ResourceInstanceChange[] {
-  const fileOf = (own: ResourceConfig | undefined) => own && tracer.code.origin(own.range.filename);
+  const fileOf = (own: ResourceConfig | undefined) => own && tracer.code.originalPath(own.range.filename);
   return root.current.plan.changes.filter((each) => {
     const { mode, type, name } = each.address.resource;
     const isSameBlock = mode === "managed" && type === block.type && name === block.name;

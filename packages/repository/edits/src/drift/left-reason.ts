@@ -16,7 +16,7 @@ export function reasonValueWasNotKept(
 ): Refusal & { readonly isScanned?: boolean } {
   const { change, outside } = drifted;
   const placeOf = ({ filename, start }: SourceRange): DriftPlace => ({
-    file: tracer.code.origin(filename),
+    file: tracer.code.originalPath(filename),
     line: start.line,
   });
   const results = tracer.trace(change, outside);

@@ -28,10 +28,11 @@ export function findWhereSecretIsSet(
     declarations.some((each) => each === range) || from.some(isSensitive);
   const follow = (range: SourceRange, origins: readonly Origin[]): DriftPlace => {
     const [origin, ...others] = origins.length > 1 ? origins.filter(isSensitive) : origins;
-    if (origin === undefined || others.length > 0) return { file: code.origin(range.filename), line: range.start.line };
+    if (origin === undefined || others.length > 0)
+      return { file: code.originalPath(range.filename), line: range.start.line };
     const { setBy } = origin;
     if (setBy?.kind === "file" && code.source(setBy.filename))
-      return { file: code.origin(setBy.filename), line: setBy.line };
+      return { file: code.originalPath(setBy.filename), line: setBy.line };
     return follow(origin.range ?? range, origin.from);
   };
   return written && follow(written.range, written.origins);

@@ -110,7 +110,7 @@ function textsOfValue(name: string, value: Value | undefined): readonly NamedTex
 
 function secretValues({ project, plan }: Planned, schemas: SchemaCatalog): readonly Value[] {
   const variables = [...project.root.module.variables.values()].flatMap((variable) => {
-    const value = plan.origin.inputs?.get(variable.name)?.value ?? variable.default;
+    const value = plan.metadata.inputs?.get(variable.name)?.value ?? variable.default;
     return value && (variable.sensitive || variable.ephemeral) ? value : [];
   });
   const objects = [...plan.changes, ...plan.drift].flatMap(({ change }) => [change.before, change.after]);

@@ -195,7 +195,7 @@ export class FileUses {
   /** Whether `file` is a variable file of the base environment, in whose place the variant has its own. */
   #replacesFile({ base, files }: Candidate, file: string): boolean {
     const environment = this.#sight.environments.get(base);
-    if (files === undefined || environment === undefined || environment.origin === "unit") return false;
+    if (files === undefined || environment === undefined || environment.definedBy === "unit") return false;
     return namedVariableFiles(environment).includes(file);
   }
 

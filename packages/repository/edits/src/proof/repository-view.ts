@@ -70,7 +70,7 @@ export class RepositoryView {
    */
   async mayChangeThroughUnknownInput(other: EnvironmentVariant, files: readonly string[]): Promise<boolean> {
     const environment = await this.#environmentOf(other);
-    if (environment?.origin !== "unit") return false;
+    if (environment?.definedBy !== "unit") return false;
     const given = [...environment.values.values()].flatMap((all) => all.at(-1) ?? []);
     if (!environment.maySetAnyVariable && given.every(({ value }) => isWhollyKnown(value))) return false;
     for (const file of files.filter((each) => !isConfigurationFile(each) && !isVariablesFile(each)))
@@ -149,7 +149,7 @@ export class RepositoryView {
     const files = unsavedConfigFiles(this.repository.files, this.#files);
     const read = async (paths: readonly string[]) => fileInputs(await readSourceFiles(paths, files));
     if (other.files === undefined) {
-      const shared = await read(environment.origin === "variableFile" ? [] : (this.#options.sharedFiles ?? []));
+      const shared = await read(environment.definedBy === "variableFile" ? [] : (this.#options.sharedFiles ?? []));
       return (name: string) => shared(name) ?? own(name);
     }
     const all = environment.variableFiles.map((file) => path.resolve(file.path));

@@ -78,7 +78,7 @@ export class PlannedEnvironment implements OwnRun {
     const session = "errors" in trial ? undefined : (await StateSession.open(trial.project, {})).value;
     try {
       if (session === undefined || "errors" in trial) return undefined;
-      const options = { variables: trial.plan.origin.inputs ?? new Map(), refresh: true, ...(signal && { signal }) };
+      const options = { variables: trial.plan.metadata.inputs ?? new Map(), refresh: true, ...(signal && { signal }) };
       const { value, diagnostics } = await findProjectMoves(trial.project, session.manager.state, options);
       return hasErrors(diagnostics) ? undefined : value;
     } finally {

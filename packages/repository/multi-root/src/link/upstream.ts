@@ -32,9 +32,9 @@ export interface DependencyOutputs {
 export const unreadOutputs: DependencyOutputs = { ...dependencyOutputsFromState(new Map()), isUnread: true };
 
 export function dependencyOutputsFromPlan(plan: ProjectPlan): DependencyOutputs {
-  const { mode, outputChanges, origin } = plan;
+  const { mode, outputChanges, metadata } = plan;
   const outputs = plannedOutputs(plan);
-  const createsState = origin.lineage === "" && isApplyable(plan);
+  const createsState = metadata.lineage === "" && isApplyable(plan);
   return {
     outputs,
     isChanging: mode === "normal" && (createsState || outputChanges.some(({ action }) => action !== "no-op")),

@@ -12,16 +12,16 @@ import { managedChanges } from "./guard-moves.js";
 /** Set `movedFrom` on the planned change of each object that moves here from another root. */
 export function withMovedFromOtherRoots(plan: ProjectPlan, arrivals: readonly ObjectMove[]): ProjectPlan {
   if (arrivals.length === 0) return plan;
-  const origins = moveOriginsByAddress(arrivals);
+  const previousAddresses = previousAddressesOf(arrivals);
   const marked = (change: ResourceInstanceChange): ResourceInstanceChange => {
-    const movedFrom = origins.get(formatAbsResourceInstance(change.previousAddress));
+    const movedFrom = previousAddresses.get(formatAbsResourceInstance(change.previousAddress));
     return movedFrom === undefined || change.address.resource.mode !== "managed" ? change : { ...change, movedFrom };
   };
   const deferred = plan.deferred.map((each) => ({ ...each, change: marked(each.change) }));
   return { ...plan, changes: plan.changes.map(marked), deferred };
 }
 
-function moveOriginsByAddress(arrivals: readonly ObjectMove[]): ReadonlyMap<string, string> {
+function previousAddressesOf(arrivals: readonly ObjectMove[]): ReadonlyMap<string, string> {
   return new Map(arrivals.map(({ from, to }) => [formatAbsResourceInstance(to.address), formatRootAddress(from)]));
 }
 
@@ -31,12 +31,12 @@ export function lostMovedObjectErrors(
   { project, plan }: PlanToReview,
   arrivals: readonly ObjectMove[],
 ): readonly Diagnostic[] {
-  const origins = moveOriginsByAddress(arrivals);
+  const previousAddresses = previousAddressesOf(arrivals);
   const deletedAmong = (changes: readonly ResourceInstanceChange[]): readonly string[] =>
     changes.flatMap(({ previousAddress, deposedKey, change }) => {
       const address = formatAbsResourceInstance(previousAddress);
       const isDeleted = change.action === "delete" && deposedKey === undefined;
-      return isDeleted && origins.has(address) ? hideKeys(address, project) : [];
+      return isDeleted && previousAddresses.has(address) ? hideKeys(address, project) : [];
     });
   const undeclared = deletedAmong(managedChanges(plan));
   const missing = deletedAmong(plan.drift);

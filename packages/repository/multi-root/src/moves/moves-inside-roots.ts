@@ -33,7 +33,7 @@ export async function findMovesInsideRoots(
     if (shown === undefined || !losesAndCreates(shown)) continue;
     const { project, plan } = shown;
     const { value: found, diagnostics } = await findProjectMoves(project, plan.previousRunState, {
-      variables: plan.origin.inputs ?? new Map(),
+      variables: plan.metadata.inputs ?? new Map(),
       refresh: run.options?.refresh ?? true,
       signal: run.signal,
       foreseeRead,

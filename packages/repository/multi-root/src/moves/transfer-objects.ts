@@ -45,7 +45,7 @@ export async function moveObjectsBetweenStates(
     run.report(undefined, [rootError("Move between roots is incomplete", detail)]);
     return undefined;
   }
-  const checkout = roots.find(({ shown }) => shown?.plan.origin.checkout)?.shown?.plan.origin.checkout;
+  const checkout = roots.find(({ shown }) => shown?.plan.metadata.checkout)?.shown?.plan.metadata.checkout;
   const sessions = new Map<string, StateSession>();
   let isDone = false;
   try {
@@ -70,7 +70,7 @@ async function lockAndCheckStates(
   roots: readonly Participant[],
   sessions: Map<string, StateSession>,
   run: RootsRun,
-  planned: Pick<ProjectPlan["origin"], "checkout">,
+  planned: Pick<ProjectPlan["metadata"], "checkout">,
 ) {
   for (const { name, project, version } of roots) {
     invariant(project !== undefined, "a root with a transfer can open its state");
@@ -85,7 +85,7 @@ async function lockAndCheckStates(
     });
     if (session !== undefined) sessions.set(name, session);
     if (!reportAndCheckNoErrors(name, diagnostics, run) || session === undefined) return false;
-    if (!reportAndCheckNoErrors(name, stateMismatches({ origin: version }, session), run)) return false;
+    if (!reportAndCheckNoErrors(name, stateMismatches({ metadata: version }, session), run)) return false;
     if (!reportAndCheckNoErrors(name, await session.prepareToSave(), run)) return false;
   }
   return true;

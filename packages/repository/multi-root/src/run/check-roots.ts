@@ -22,7 +22,7 @@ async function checkRoot(root: RootPlan, policies: Policies, run: RootsRun): Pro
   const { name, content, paused } = root;
   if (content === undefined || isUnplanned(root) || paused?.policies === policies) return root;
   const { project, plan: earlierPlan } = content;
-  const variables = earlierPlan.origin.inputs ?? new Map();
+  const variables = earlierPlan.metadata.inputs ?? new Map();
   const findings = new DiagnosticList();
   const result = await runPlan(
     { ...rootSettings(name, run), goal: "plan", project, variables, policies, earlierPlan },

@@ -18,7 +18,7 @@ export async function otherEnvironmentErrors(
   { project, plan }: PlanToReview,
   root: Root,
 ): Promise<readonly Diagnostic[]> {
-  const [planned, own] = [plan.origin.place, placeOfRoot(root.options)];
+  const [planned, own] = [plan.metadata.place, placeOfRoot(root.options)];
   const isComparable = planned !== undefined && planned.from === own?.from;
   if (isComparable && !isSamePlace(planned, own))
     return [otherEnvironment(`This plan was made for ${nameOf(planned)}, but would be applied in ${nameOf(own)}.`)];

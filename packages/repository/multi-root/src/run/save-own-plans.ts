@@ -94,14 +94,14 @@ export class OwnPlanSaver {
       movesObjects,
       status: planned.status,
       dependsOn: planned.dependsOn.map(fromHere),
-      // Keep the links with their original root names, which are shown as the origin of a secret.
+      // Keep the links with their original root names, which are shown as the label of a secret.
       links: planned.links,
       linkedRoots: planned.links.map((link) => fromHere(link.root)),
       notes: planned.notes,
     };
     const { value, diagnostics } = await encodeProjectPlan(
       project,
-      { ...plan, origin: { ...plan.origin, rootRecord } },
+      { ...plan, metadata: { ...plan.metadata, rootRecord } },
       ".",
     );
     return value === undefined ? diagnostics : writeWithDirectories(file, value);

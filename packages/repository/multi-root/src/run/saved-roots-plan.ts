@@ -255,7 +255,7 @@ export async function openSavedRoot(
     project.otherStates?.marks?.onPlanRead(plan);
     if (isReadOnlyMode(project.env)) project.otherStates?.marks?.concealRemovedKeys(plan);
     if (inputs === undefined) return { project, plan };
-    return { project, plan: { ...plan, origin: { ...plan.origin, inputs: inputs.value } } };
+    return { project, plan: { ...plan, metadata: { ...plan.metadata, inputs: inputs.value } } };
   };
   const { plan, shown: storedShown, ...fields } = saved;
   const content = await open(plan, use === "apply");

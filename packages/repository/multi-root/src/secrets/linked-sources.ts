@@ -1,7 +1,7 @@
 import type { ModuleNode } from "@landform/config";
 import type { KeyTest, SecretSources } from "@landform/project/marks";
 import type { RootLink } from "../roots-plan.js";
-import { describeSecretOrigin, hasSecretSource, receivedSecrets } from "./received-secrets.js";
+import { describeSecret, hasSecretSource, receivedSecrets } from "./received-secrets.js";
 import { secretLinks, secretLinksOfPlan } from "./saved-links.js";
 import { hasSecretForEach, secretKeyTest } from "./secret-keys.js";
 
@@ -33,5 +33,5 @@ export function linkedSources(links: RootLink[], variables: readonly string[] | 
 }
 
 function secretOutputsOf(link: RootLink): ReadonlyMap<string, string> {
-  return new Map(link.secretOutputs?.map((name) => [name, describeSecretOrigin(link, name)]));
+  return new Map(link.secretOutputs?.map((name) => [name, describeSecret(link, name)]));
 }

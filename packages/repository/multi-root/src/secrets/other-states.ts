@@ -16,7 +16,7 @@ import { stateReaders } from "@landform/repository/states";
 import type { RootLink } from "../roots-plan.js";
 import { givenOutputsIn } from "./given-outputs.js";
 import { linkedSources } from "./linked-sources.js";
-import { blockOf, describeSecretOrigin, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
+import { blockOf, describeSecret, linkForSecretVariable, receivedSecrets } from "./received-secrets.js";
 import { recordedLinks } from "./saved-links.js";
 import { hasPlainKeys } from "./secret-parts.js";
 
@@ -102,7 +102,7 @@ function createSecretMaskingHooks(links: RootLink[], reads: StateReads, given?: 
         for (const { name, type } of link.nullOutputs ?? [])
           if (!outputs.has(name)) outputs.set(name, nullOfEncodedType(type));
         for (const [name, value] of outputs)
-          if (link.secretOutputs?.includes(name)) outputs.set(name, conceal(value, describeSecretOrigin(link, name)));
+          if (link.secretOutputs?.includes(name)) outputs.set(name, conceal(value, describeSecret(link, name)));
       };
       return editAttributes(result, (attributes) => {
         for (const [name, value] of attributes)

@@ -13,7 +13,7 @@ export function linkForSecretVariable(variable: string, hasPlainKeys = false): R
 }
 
 /** A phrase that tells the user where a secret value comes from, such as `the output "password" of db`. */
-export function describeSecretOrigin(link: RootLink, output: string): string {
+export function describeSecret(link: RootLink, output: string): string {
   if (link.kind === "dependency") return `the output "${output}" of a dependency`;
   if (link.isUnread && link.kind === "remoteState")
     return `the unread state of ${link.root || blockOf(link.address)}, which may have secrets`;
@@ -43,9 +43,9 @@ export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | u
       sources.set(block, link);
     }
   }
-  const origin = (source: string, output = ""): string => {
+  const secretLabel = (source: string, output = ""): string => {
     const link = sources.get(source);
-    return link ? describeSecretOrigin(link, link.kind === "variable" ? link.output : output) : source;
+    return link ? describeSecret(link, link.kind === "variable" ? link.output : output) : source;
   };
-  return variables.size + reads.size === 0 ? undefined : { variables, reads, origin };
+  return variables.size + reads.size === 0 ? undefined : { variables, reads, secretLabel };
 }

@@ -12,8 +12,8 @@ export function secretLinks(links: readonly RootLink[]): readonly RootLink[] {
 }
 
 /** The links of a plan that was saved together with those of other roots. */
-export function recordedLinks({ origin }: MarkedPlan): RootLink[] {
-  const links = origin.rootRecord?.links;
+export function recordedLinks({ metadata }: MarkedPlan): RootLink[] {
+  const links = metadata.rootRecord?.links;
   return Array.isArray(links) ? links.filter(isRootLink) : [];
 }
 
@@ -24,7 +24,7 @@ export function secretLinksOfPlan(
   markedOutputs: (reader: AbsResourceInstance) => readonly string[],
 ): readonly RootLink[] {
   if (saved !== undefined) return saved.filter(isRootLink);
-  if (plan.origin.rootRecord !== undefined) return secretLinks(recordedLinks(plan));
+  if (plan.metadata.rootRecord !== undefined) return secretLinks(recordedLinks(plan));
   // A plan of 0.10 or earlier has only the marks of its data sources.
   const readers = remoteStatesIn(plan.priorState).flatMap(({ module, resource, instances }) =>
     Array.from(instances.keys(), (key) => ({ module, resource, key })),

@@ -58,8 +58,8 @@ export async function copyComponent(
     rmSync(file, { force: true });
     await putFile(file, content);
   }
-  const origins = [...files].map(([file, content]) => [file, "from" in content ? content.from : undefined] as const);
-  return new Map([...origins, [manifest, undefined]]);
+  const originals = [...files].map(([file, content]) => [file, "from" in content ? content.from : undefined] as const);
+  return new Map([...originals, [manifest, undefined]]);
 }
 
 /** The files that a manifest lists, including those in the manifests that Terragrunt writes into subdirectories. */

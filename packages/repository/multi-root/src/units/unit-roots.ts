@@ -1,6 +1,6 @@
 import path from "node:path";
 import { DiagnosticList, type DiagnosticSink, once } from "@landform/diagnostics";
-import type { UnitOrigin } from "@landform/repository/picture";
+import type { UnitDefinition } from "@landform/repository/picture";
 import type { FoundRoots, FoundUnit } from "@landform/repository/search";
 import { draftUnits, filesReadFor } from "@landform/repository/search/units";
 import { unitOptions } from "@landform/repository/units";
@@ -56,7 +56,7 @@ export function unitRoots(found: FoundRoots, tree: UnitTree): UnitRoots {
   return { units, unevaluated: { names: found.unread.map(tree.nameOf), draft: once(draft) } };
 }
 
-function sourceAccess({ runner, variables }: UnitTree): Required<Pick<UnitOrigin, "given" | "fetchedSource">> {
+function sourceAccess({ runner, variables }: UnitTree): Required<Pick<UnitDefinition, "given" | "fetchedSource">> {
   return {
     given: { env: runner.options.env, variables },
     fetchedSource: async (source, remote) => fetchedPackage(source) ?? (remote && runner.fetchSource(source, remote)),

@@ -25,7 +25,7 @@ export function unitPreparerForWatch(
   shared?: SharedRunner,
 ): OpenRound {
   let last: { readonly unit: OpenUnit; readonly round: WatchRound } | undefined;
-  const originsOf = (copy: string): readonly string[] =>
+  const originalsOf = (copy: string): readonly string[] =>
     last ? possibleOriginalPaths(last.unit.source, path.dirname(file), copy) : [];
   const prepare: OpenRound = async (disk, signal) => {
     last = undefined;
@@ -67,7 +67,7 @@ export function unitPreparerForWatch(
       options: extra.request,
       secrets: unit.secrets,
       complete: (project) => withCrossRootSecretsMasked(project, [...unit.links]),
-      originOf(copy) {
+      originalOf(copy) {
         const present = possibleOriginalPaths(unit.source, path.dirname(file), path.resolve(copy)).filter((each) =>
           existsSync(each),
         );
@@ -82,7 +82,7 @@ export function unitPreparerForWatch(
   return async (disk, signal) => {
     const hasUnsavedFiles = disk.unsaved.size > 0;
     const round = hasUnsavedFiles && last ? { ...last.round, finish: undefined } : await prepare(disk, signal);
-    disk.followCopies(originsOf);
+    disk.followCopies(originalsOf);
     if (!hasUnsavedFiles || last === undefined || round.project === undefined) return round;
     const diags = new DiagnosticList();
     const env = await last.unit.envWith(readerWithUnsavedFiles(disk.unsaved).read, diags);

@@ -14,7 +14,7 @@ export function variablesForApply(
 ): ReadonlyMap<string, Value> {
   const resolved = new Map<string, Value>();
   for (const [name, variable] of project.root.module.variables) {
-    const planned = plan.variables.get(name) ?? plan.origin.inputs?.get(name)?.value;
+    const planned = plan.variables.get(name) ?? plan.metadata.inputs?.get(name)?.value;
     if (planned === undefined || isWhollyKnown(planned)) continue;
     const input = unit.inputs?.get(name);
     const plain = input && isWhollyKnown(input) ? inputText(input) : undefined;

@@ -51,7 +51,7 @@ export function readCopyRecord({ copyDirectory }: Pick<UnitSource, "copyDirector
 export async function updateWorkingCopy(
   source: UnitSource,
   { all, ofPackage }: UnitFiles,
-  origin: Omit<CopyRecord, "files">,
+  header: Omit<CopyRecord, "files">,
 ): Promise<boolean> {
   const { copyDirectory, workingDirectory } = source;
   const isNew = !existsSync(copyDirectory);
@@ -70,10 +70,10 @@ export async function updateWorkingCopy(
   );
   for (const file of stale) rmSync(file, { force: true });
   const changed = [...all].filter(([file, content]) => isAbsent(file) || !hasSameFileContent(file, content));
-  if (isUnrecorded || stale.length > 0 || changed.length > 0 || origin.packageDirectory !== earlier.packageDirectory) {
+  if (isUnrecorded || stale.length > 0 || changed.length > 0 || header.packageDirectory !== earlier.packageDirectory) {
     // Write the manifests before the files, so that an interrupted copy leaves no file unlisted.
     const own = files.filter((file) => !ofPackage.has(file));
-    await writeInPlace(copyRecordPath(copyDirectory), JSON.stringify({ version: 1, ...origin, files }));
+    await writeInPlace(copyRecordPath(copyDirectory), JSON.stringify({ version: 1, ...header, files }));
     await writeInPlace(path.join(workingDirectory, moduleManifestName), encodeCopyManifest(own));
     await writeInPlace(path.join(copyDirectory, sourceManifestName), encodeCopyManifest([...ofPackage]));
     if (!isNew) rmSync(versionFile, { force: true });

@@ -19,11 +19,11 @@ it("plans each kind of environment with its own values", async () => {
   const found = {};
   for (const environment of await openRepository({ directory, env: quietEnv }).environments()) {
     const watch = await watchEnvironment(environment, { env: quietEnv });
-    const { project, plan, diagnostics, originOf = (file) => file } = await watch.plan().finally(() => watch.close());
+    const { project, plan, diagnostics, originalOf = (file) => file } = await watch.plan().finally(() => watch.close());
     expect(diagnostics).toEqual([]);
     found[environment.name] = [
       formatValue(plan.outputChanges[0].after),
-      path.relative(directory, originOf(project.root.module.directory)),
+      path.relative(directory, originalOf(project.root.module.directory)),
     ];
   }
   expect(found).toEqual({

@@ -37,7 +37,7 @@ const program = "landform";
  */
 export async function watchEnvironment(environment: Environment, options: EnvironmentWatchOptions): Promise<PlanWatch> {
   const { env, variables = [], print = () => {} } = options;
-  const unitFile = environment.origin === "unit" ? unitFileIn(environment.directory, env) : undefined;
+  const unitFile = environment.definedBy === "unit" ? unitFileIn(environment.directory, env) : undefined;
   if (unitFile !== undefined) {
     const { unitPreparerForWatch } = await import("../units/unit-rounds.js");
     const { value: cliConfig } = await loadCliConfig(env, dialects.tofu);
@@ -76,7 +76,7 @@ export function projectOpenerForWatch(
 ): OpenRound {
   return async (disk) => {
     const diags = new DiagnosticList();
-    const listed = { root: { base: roots.path, name }, directory, origin: "rootsFile", variableFiles: [] } as const;
+    const listed = { root: { base: roots.path, name }, directory, definedBy: "rootsFile", variableFiles: [] } as const;
     const { root, sources } = rootOf(listed, disk, diags);
     if (root === undefined || diags.hasErrors)
       return { project: undefined, diagnostics: diags.items, ...(sources && { sources }) };
@@ -100,13 +100,13 @@ function rootOf(
   {
     root: listed,
     directory,
-    origin,
+    definedBy,
     variableFiles,
-  }: Pick<Environment, "root" | "directory" | "origin" | "variableFiles">,
+  }: Pick<Environment, "root" | "directory" | "definedBy" | "variableFiles">,
   disk: WatchedDisk,
   diags: DiagnosticList,
 ) {
-  const inferred = origin === "variableFile" ? variableFiles.slice(-1).map((file) => file.path) : undefined;
+  const inferred = definedBy === "variableFile" ? variableFiles.slice(-1).map((file) => file.path) : undefined;
   const withInferred = (root: DeclaredRoot): DeclaredRoot =>
     inferred ? { ...root, settings: { ...root.settings, variableFiles: inferred } } : root;
   if (listed === undefined) return { root: withInferred({ name: ".", settings: noSettings }), base: directory };

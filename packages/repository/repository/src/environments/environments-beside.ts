@@ -95,13 +95,13 @@ export async function findSiblingEnvironments(
     variantsForUnlistedWorkspace(invocation, workspace, self, described),
   );
   const ofBackends =
-    backend.isChosenAtInit && first.origin !== "unit"
+    backend.isChosenAtInit && first.definedBy !== "unit"
       ? await besideDeclaredBackends(invocation, base, here, repository)
       : [];
   const ofUnit = self?.callsGetEnv ? await besideUnit(invocation, self, repository) : undefined;
   const others = [...ofWorkspaces, ...ofBackends, ...(ofUnit?.others ?? [])];
   const isOwn = (each: Environment): boolean =>
-    each.origin === "variableFile"
+    each.definedBy === "variableFile"
       ? invocation.variableFiles.includes(namedVariableFiles(each).at(-1) ?? "")
       : each === self;
   return { ...ofUnit, base, covered: here.filter(isOwn).map(({ name }) => name), others };
@@ -136,7 +136,7 @@ async function besideUndescribedRoot(
   const read = [...automatic, ...invocation.variableFiles].map(
     (file) => undefinedOnError(() => realpathSync(file)) ?? file,
   );
-  const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
+  const tied = here.filter(({ definedBy }) => definedBy === "variableFile").flatMap(namedVariableFiles);
   const files = tied.filter((file) => !read.includes(file) && !invocation.variableFiles.includes(file));
   const isChosenAtInit = backend.isChosenAtInit && !(await namesBackend(base, repository));
   const inferred = await inferEnvironments(invocation, base, files, { ...backend, isChosenAtInit }, repository);
@@ -236,7 +236,7 @@ async function besideUnit(
 ): Promise<Pick<EnvironmentsBeside, "others" | "unreadBy">> {
   if (unitFile === undefined) return { others: [] };
   const { environmentVariablesSelectingState, unitsForOtherValues } = await import("./state-variables.js");
-  const units = (await repository.environments()).filter(({ origin }) => origin === "unit");
+  const units = (await repository.environments()).filter(({ definedBy }) => definedBy === "unit");
   const others: EnvironmentVariant[] = [];
   const unreadBy = new Map<string, readonly string[]>();
   for (const { name, selectedFiles } of await environmentVariablesSelectingState(unitFile, env)) {
@@ -256,7 +256,7 @@ async function besideUnit(
 
 /** Whether files define the environment: it is a unit, or the roots file gives it a name or variable files. */
 function isDefinedInFiles(environment: Environment): boolean {
-  if (environment.origin !== "rootsFile") return environment.origin === "unit";
+  if (environment.definedBy !== "rootsFile") return environment.definedBy === "unit";
   return environment.root?.name.includes("@") === true || namedVariableFiles(environment).length > 0;
 }
 
@@ -274,7 +274,7 @@ export function namedVariableFiles({ variableFiles, moduleDirectory }: Environme
 /** Whether a command without `-all` runs in this environment, judging by its variable files and workspace. */
 function runsInEnvironment(invocation: Invocation, environment: Environment): boolean {
   const { instance, workspace } = invocation;
-  if (environment.origin === "unit") return true;
+  if (environment.definedBy === "unit") return true;
   if (instance !== undefined) return environment.name.endsWith(`@${instance}`);
   const hasSameFiles = namedVariableFiles(environment).every((file) => invocation.variableFiles.includes(file));
   return hasSameFiles && (environment.workspace ?? workspace) === workspace;
@@ -288,7 +288,7 @@ export async function filesOfWorkspace(
 ): Promise<readonly string[]> {
   const here = (await repository.environments()).filter((each) => path.resolve(each.directory) === directory);
   if (here.some(isDefinedInFiles)) return [];
-  const tied = here.filter(({ origin }) => origin === "variableFile").flatMap(namedVariableFiles);
+  const tied = here.filter(({ definedBy }) => definedBy === "variableFile").flatMap(namedVariableFiles);
   return [...new Set(tied)].filter((file) => isNamedAfter(directory, file, workspace));
 }
 

@@ -144,7 +144,7 @@ export class Layout {
         units.length > 0 && !labelled.has(pathOf(root)) && !scanned.hasPrograms && !scanned.hasOwnState();
       const isPlain = this.#modules.has(module) && !this.#units.has(module) && !isSource && isInScope(module);
       const isDeployment = root.settings.deployment !== undefined && isInScope(module);
-      return isPlain || isDeployment ? createRunForRoot({ ...root, origin: "default", module }) : [];
+      return isPlain || isDeployment ? createRunForRoot({ ...root, definedBy: "default", module }) : [];
     });
     return [...plain, ...units];
   }
@@ -213,7 +213,7 @@ export class Layout {
         for (const each of settings.filesRead ?? []) this.filesRead.add(each);
         const suffix = settings.instance === undefined ? "" : `@${settings.instance}`;
         const listed = { file: filename, name };
-        return { name: `${this.#nameOf(module)}${suffix}`, origin: "rootsFile", module, settings, listed };
+        return { name: `${this.#nameOf(module)}${suffix}`, definedBy: "rootsFile", module, settings, listed };
       });
       this.#listed.set(module, described);
     }
@@ -224,12 +224,12 @@ export class Layout {
     if (!this.#hasNoListedVariableFiles(module))
       return listed ? [...listed, ...this.#undeclaredRoots(module, listed)] : [];
     if (!this.#scanner.scan(module).hasConfiguration) return [];
-    const plain = listed?.[0] ?? { name: this.#nameOf(module), origin: "default", module, settings: noSettings };
+    const plain = listed?.[0] ?? { name: this.#nameOf(module), definedBy: "default", module, settings: noSettings };
     const inferred = (this.#assignVariableFiles().byRoot.get(module) ?? []).map(
       (file): PlainRoot => ({
         ...plain,
         name: `${plain.name} (${withSlashes(path.relative(module, file))})`,
-        origin: "variableFile",
+        definedBy: "variableFile",
         settings: { ...plain.settings, variableFiles: [file] },
       }),
     );
@@ -246,7 +246,7 @@ export class Layout {
       if (automatic.includes(realPath(file))) return [];
       const settings = settingsForUndeclaredFile(module, file, declared);
       const name = `${this.#nameOf(module)} (${nameIn(module, file)})`;
-      return settings ? { name, origin: "variableFile", module, settings } : [];
+      return settings ? { name, definedBy: "variableFile", module, settings } : [];
     });
   }
 

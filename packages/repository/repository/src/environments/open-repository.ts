@@ -10,7 +10,7 @@ import type { ModuleScanner } from "../find/module-scanner.js";
 import { RootNames } from "../find/resolve-names.js";
 import { readRootsFile } from "../find/roots-file.js";
 import type { Picture } from "../picture/picture.js";
-import type { RootSource, UnitOrigin } from "../root-source.js";
+import type { RootSource, UnitDefinition } from "../root-source.js";
 import { createRemoteUseTest, type RemoteUseTest } from "../units/remote-units.js";
 import type { UndeclaredReads } from "../uses/undeclared-reads.js";
 import { autoLoadedVariableFiles } from "./given-values.js";
@@ -124,7 +124,7 @@ export class Repository {
    * Like `picture`, but only with the roots that `-all` would find: at the top, or beside any roots file below it. The
    * module in the directory `including` is a further root unless they use it, such as an example.
    */
-  async pictureOfRoots(options: { including?: string } & Pick<UnitOrigin, "fetchedSource"> = {}): Promise<Picture> {
+  async pictureOfRoots(options: { including?: string } & Pick<UnitDefinition, "fetchedSource"> = {}): Promise<Picture> {
     const { including, fetchedSource } = options;
     const layout = await this.#cache.layout();
     const runs = layout.allScopes().flatMap((scope) => layout.runsOfAll(scope));
@@ -142,8 +142,8 @@ export class Repository {
     const directory = path.resolve(moduleDirectory);
     const layout = await this.#cache.layout();
     const scanner = this.scanner;
-    const readsOtherRoots = ({ origin, module }: Run): boolean =>
-      (origin.kind === "unit" && origin.draft.dependencies.length > 0) ||
+    const readsOtherRoots = ({ definition, module }: Run): boolean =>
+      (definition.kind === "unit" && definition.draft.dependencies.length > 0) ||
       [module, ...scanner.modulesOf(module)].some((each) => scanner.scan(each).outline().stateReaders.length > 0);
     const isRoot = scanner.scan(directory).hasOwnState();
     if (!(isRoot ? layout.runsOfRootModule(directory) : layout.runsUsingModule(directory)).some(readsOtherRoots))
@@ -210,7 +210,9 @@ export class Repository {
   /** Tests whether a unit with a remote source may use a local value. It is valid until a file changes. */
   async remoteUseTest(): Promise<RemoteUseTest> {
     await this.#cache.layout();
-    const drafts = this.#cache.unitRuns.flatMap(({ origin }) => (origin.kind === "unit" ? origin.draft : []));
+    const drafts = this.#cache.unitRuns.flatMap(({ definition }) =>
+      definition.kind === "unit" ? definition.draft : [],
+    );
     return createRemoteUseTest(drafts, this.#files);
   }
 
@@ -273,7 +275,7 @@ export class Repository {
   async #createPicture(
     layout: Layout,
     runs: readonly Run[],
-    { nameOf, fetchedSource }: { nameOf?: (run: Run) => string; fetchedSource?: UnitOrigin["fetchedSource"] },
+    { nameOf, fetchedSource }: { nameOf?: (run: Run) => string; fetchedSource?: UnitDefinition["fetchedSource"] },
   ): Promise<Picture> {
     const [{ Picture }, { sourceOfApp, sourcesOfRuns }] = await Promise.all([
       import("../picture/picture.js"),

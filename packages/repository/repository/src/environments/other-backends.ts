@@ -57,7 +57,7 @@ export async function variantsForUndeclaredBackends(
   const pathsOf = ({ variableFiles }: Environment) => variableFiles.map((file) => path.resolve(file.path));
   const used = new Set([...roots.flatMap(({ backendConfig = [] }) => backendConfig), ...environments.flatMap(pathsOf)]);
   const inferred = environments
-    .filter((each) => each.origin === "variableFile" && path.resolve(each.directory) === directory)
+    .filter((each) => each.definedBy === "variableFile" && path.resolve(each.directory) === directory)
     .flatMap((each) => pathsOf(each).slice(-1));
   const nested = environments.map((each) => path.resolve(each.directory)).filter((each) => !isWithin(directory, each));
   const isAccountedFor = (file: string): boolean =>

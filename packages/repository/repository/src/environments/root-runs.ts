@@ -12,7 +12,7 @@ import {
 } from "./given-values.js";
 import { type Run, variableFile } from "./run.js";
 
-export interface PlainRoot extends Pick<Environment, "name" | "origin"> {
+export interface PlainRoot extends Pick<Environment, "name" | "definedBy"> {
   readonly module: string;
   readonly settings: RootSettings;
   /** The roots file that gives the settings, and the root's name there. */
@@ -20,14 +20,14 @@ export interface PlainRoot extends Pick<Environment, "name" | "origin"> {
 }
 
 /** The run of a root that is no Terragrunt unit. */
-export function createRunForRoot({ name, origin, module, settings, listed }: PlainRoot): Run {
+export function createRunForRoot({ name, definedBy, module, settings, listed }: PlainRoot): Run {
   const named = settings.variableFiles.map((file) => path.resolve(module, file));
   return {
     name,
     module,
     directory: module,
     filesRead: [...named, ...(settings.filesRead ?? []), ...(listed ? [listed.file] : [])],
-    origin: { kind: "root", settings },
+    definition: { kind: "root", settings },
     describe({ files, env }) {
       const names = settings.deployment ? [] : namesIn(module, files);
       const automatic = autoLoadedVariableFiles(names).map((each) => path.join(module, each));
@@ -51,7 +51,7 @@ export function createRunForRoot({ name, origin, module, settings, listed }: Pla
       const fromSettings = valuesFromObject(own, settings.variableExpressions ?? [], files);
       return {
         name,
-        origin,
+        definedBy,
         moduleDirectory: files.spell(module),
         directory: files.spell(module),
         ...(listed && { root: { base: files.spell(path.dirname(listed.file)), name: listed.name } }),

@@ -10,7 +10,7 @@ import type { ModuleScanner } from "../find/module-scanner.js";
 import { runSettingsOfRoot } from "../find/root-place.js";
 import { RootNaming } from "../find/working-directory.js";
 import type { RootSettings } from "../root.js";
-import type { RootSource, UnitOrigin } from "../root-source.js";
+import type { RootSource, UnitDefinition } from "../root-source.js";
 import { hasCodeToRun, sourceOfDraft } from "../search/drafted-units.js";
 import { type Layout, nameIn } from "./layout.js";
 import type { RootsScope } from "./roots-scope.js";
@@ -24,7 +24,7 @@ export interface SourceContext {
   /** The absolute path from which roots are named. */
   readonly start: string;
   readonly runsPrograms: boolean;
-  readonly fetchedSource?: UnitOrigin["fetchedSource"] | undefined;
+  readonly fetchedSource?: UnitDefinition["fetchedSource"] | undefined;
 }
 
 /** Describe runs for a `Picture`. They are named by their paths from `start`, unless `nameOf` gives other names. */
@@ -39,16 +39,16 @@ export async function sourcesOfRuns(
   );
   const sources: RootSource[] = [];
   for (const run of runs) {
-    const { origin } = run;
-    if (origin.kind === "unit" && !hasCodeToRun(origin.draft, context.scanner)) continue;
+    const { definition } = run;
+    if (definition.kind === "unit" && !hasCodeToRun(definition.draft, context.scanner)) continue;
     const scope = context.layout.scopeOf(placeOfRun(run));
-    const own = origin.kind === "root" ? origin.settings : noSettings;
+    const own = definition.kind === "root" ? definition.settings : noSettings;
     const name = scope.directory.nameOf(placeOfRun(run)) + (own.instance === undefined ? "" : `@${own.instance}`);
     const unresolved = new DiagnosticList();
     const connected = connectionsOf(scope).connect({ name, settings: own }, unresolved);
     const source =
-      origin.kind === "unit"
-        ? sourceOfUnit(origin, scope, context)
+      definition.kind === "unit"
+        ? sourceOfUnit(definition, scope, context)
         : await sourceOfRoot(run, connected.settings, context);
     const { problems } = connected;
     sources.push({
@@ -74,7 +74,7 @@ export function sourceOfApp(directory: string, { env, start }: SourceContext): R
 }
 
 function sourceOfUnit(
-  { directory, draft }: Extract<Run["origin"], { kind: "unit" }>,
+  { directory, draft }: Extract<Run["definition"], { kind: "unit" }>,
   { directory: listed }: RootsScope,
   { scanner, env, start, files, fetchedSource }: SourceContext,
 ): RootSource {

@@ -12,7 +12,7 @@ export interface Run {
   /** The files outside its own directories that configure the run or give it values. */
   readonly filesRead: readonly string[];
   /** What configures the run: the settings of a plain root, or the draft of a Terragrunt unit in its real directory. */
-  readonly origin:
+  readonly definition:
     | { readonly kind: "root"; readonly settings: RootSettings }
     | { readonly kind: "unit"; readonly draft: UnitDraft; readonly directory: string };
   readonly describe: (context: RunContext) => Environment;
@@ -36,6 +36,6 @@ export function variableFile(file: string, content: Uint8Array, files: FileReade
 }
 
 /** The directory in which a command for the run is typed. Unlike `directory`, it is never that of a stack's template. */
-export function placeOfRun({ origin, directory }: Run): string {
-  return origin.kind === "unit" ? origin.directory : directory;
+export function placeOfRun({ definition, directory }: Run): string {
+  return definition.kind === "unit" ? definition.directory : directory;
 }

@@ -60,7 +60,7 @@ export function createRunForUnit(name: string, drafted: UnitDraft, placement?: P
     module,
     directory,
     filesRead: [...unit.filesRead, ...given.flatMap((each) => ("file" in each ? locations(each.file) : []))],
-    origin: { kind: "unit", draft: placed, directory: drafted.directory },
+    definition: { kind: "unit", draft: placed, directory: drafted.directory },
     describe(context) {
       const { files, env } = context;
       const extraFiles = extraFilesOf(unit, module, context);
@@ -90,7 +90,7 @@ export function createRunForUnit(name: string, drafted: UnitDraft, placement?: P
       ];
       return {
         name,
-        origin: "unit",
+        definedBy: "unit",
         moduleDirectory: files.spell(module),
         directory: files.spell(drafted.directory),
         ...(placement && { template: files.spell(directory) }),
@@ -166,7 +166,7 @@ function readWorkingCopyFile(
   files: FileReader,
 ): SourceFile | undefined {
   const extra = extraFiles.find(({ name }) => name === path.normalize(file));
-  if (extra?.origin.kind === "generated") return variableFile(path.join(module, extra.name), extra.content, files);
+  if (extra?.addedBy.kind === "generated") return variableFile(path.join(module, extra.name), extra.content, files);
   for (const location of locations) {
     const content = undefinedOnError(() => files.read(location));
     if (content !== undefined) return variableFile(location, content, files);

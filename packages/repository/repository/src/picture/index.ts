@@ -5,7 +5,7 @@ export {
   type ModuleFetcher,
   type RootSource,
   sharedVariableNames,
-  type UnitOrigin,
+  type UnitDefinition,
 } from "../root-source.js";
 export type { FileUser } from "./file-users.js";
 export { findOutputUsers, findPossibleOutputUsers } from "./output-users.js";

@@ -9,7 +9,7 @@ import { OutsidePaths } from "../reads/outside-paths.js";
 import { Reads } from "../reads/reads.js";
 import { settingsFiles } from "../reads/root-reads.js";
 import { addUnitReads } from "../reads/unit-reads.js";
-import type { RootSource, UnitOrigin } from "../root-source.js";
+import type { RootSource, UnitDefinition } from "../root-source.js";
 import type { Picture } from "./picture.js";
 
 interface Changes {
@@ -47,7 +47,7 @@ export function mayReadChangedFileTest(
   const hasDataDirectory = ({ directory, env = {} }: RootSource["options"]): boolean =>
     existsSync(path.resolve(directory, dataDirectoryName(env)));
 
-  const mayUnitRead = async (root: RootSource, unit: UnitOrigin): Promise<boolean> => {
+  const mayUnitRead = async (root: RootSource, unit: UnitDefinition): Promise<boolean> => {
     const reads = new Reads();
     const run = await addUnitReads(root, unit, reads);
     if (run === undefined || reads.isIncomplete || (changes.hasOtherFiles && reads.doubt !== undefined)) return true;

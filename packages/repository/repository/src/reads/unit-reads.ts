@@ -5,7 +5,7 @@ import { isWhollyKnown } from "@landform/cty";
 import type { Project, VariableOption } from "@landform/project";
 import type { UnitDraft } from "@landform/terragrunt";
 import { disk } from "../file-reader.js";
-import type { RootSource, UnitOrigin } from "../root-source.js";
+import type { RootSource, UnitDefinition } from "../root-source.js";
 import { draftedInputs } from "../states/sketch-unit.js";
 import { draftedRunOf } from "../units/drafted-run.js";
 import { extraFilesOf } from "../units/extra-files.js";
@@ -25,7 +25,11 @@ export interface ModuleRun {
  * Add the paths in a unit's files, inputs and hooks. Returns how to load its module in place, with the files that the unit
  * adds to it. For a remote source, that is only those files.
  */
-export async function addUnitReads(root: RootSource, unit: UnitOrigin, reads: Reads): Promise<ModuleRun | undefined> {
+export async function addUnitReads(
+  root: RootSource,
+  unit: UnitDefinition,
+  reads: Reads,
+): Promise<ModuleRun | undefined> {
   const run = await draftedRunOf(unit);
   const draft = run?.draft ?? (await unit.draft());
   for (const file of [...draft.filesRead, ...draft.namedFiles]) reads.paths.add(file);

@@ -3,10 +3,10 @@ import { dialects } from "@landform/dialect";
 import type { UnitDraft, UnitReader } from "@landform/terragrunt";
 import type { ModuleScanner } from "../find/module-scanner.js";
 import type { RootSettings } from "../root.js";
-import type { RootSource, UnitOrigin } from "../root-source.js";
+import type { RootSource, UnitDefinition } from "../root-source.js";
 import { localModules } from "./read-units.js";
 
-export interface DraftContext extends Pick<UnitOrigin, "given" | "fetchedSource"> {
+export interface DraftContext extends Pick<UnitDefinition, "given" | "fetchedSource"> {
   readonly scanner: ModuleScanner;
   /** The name of the root in a directory. */
   readonly nameOf: (directory: string) => string;

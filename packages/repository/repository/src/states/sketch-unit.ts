@@ -4,7 +4,7 @@ import { dynamicUnknown, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import type { Project } from "@landform/project";
 import { type UnitDraft, unknownVariable } from "@landform/terragrunt";
-import { type ModuleFetcher, type RootSource, sharedVariableNames, type UnitOrigin } from "../root-source.js";
+import { type ModuleFetcher, type RootSource, sharedVariableNames, type UnitDefinition } from "../root-source.js";
 import { type DraftedRun, draftedRunOf } from "../units/drafted-run.js";
 import { type FileContent, unitFiles } from "../units/unit-files.js";
 import { variablesForPlan } from "../units/unit-variables.js";
@@ -17,7 +17,7 @@ import { stateOfRemoteState } from "./unit-outline.js";
  */
 export async function sketchUnit(
   root: RootSource,
-  unit: UnitOrigin,
+  unit: UnitDefinition,
   remote?: ModuleFetcher,
 ): Promise<RootSketch | undefined> {
   const run = await draftedRunOf(unit, remote);

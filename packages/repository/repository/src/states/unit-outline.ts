@@ -5,7 +5,7 @@ import { withoutMarksDeep } from "@landform/cty";
 import { membersOf } from "@landform/terragrunt";
 import { isLocalSource, type ModuleOutline, mergeOutlines, outlineOfFile } from "../find/module-outline.js";
 import type { ModuleScanner } from "../find/module-scanner.js";
-import type { UnitOrigin } from "../root-source.js";
+import type { UnitDefinition } from "../root-source.js";
 import { type DraftedRun, draftedRunOf } from "../units/drafted-run.js";
 import {
   declaredStates,
@@ -17,7 +17,7 @@ import {
 } from "./root-outline.js";
 
 /** Read the outline of a Terragrunt unit: that of its source, its own files and the files that it generates. */
-export async function outlineOfUnit(unit: UnitOrigin, scanner: ModuleScanner): Promise<RootOutline> {
+export async function outlineOfUnit(unit: UnitDefinition, scanner: ModuleScanner): Promise<RootOutline> {
   const drafted = await draftedRunOf(unit);
   if (drafted === undefined || drafted.draft.generatesUnknownFiles) return unknownRootOutline;
   const { draft, source, packageDirectory } = drafted;

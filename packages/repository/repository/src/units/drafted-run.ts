@@ -2,7 +2,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { currentWorkspace, type VariableOption } from "@landform/project";
 import type { ProcessEnvironment } from "@landform/system";
 import type { UnitDraft, UnitSource } from "@landform/terragrunt";
-import type { ModuleFetcher, UnitOrigin } from "../root-source.js";
+import type { ModuleFetcher, UnitDefinition } from "../root-source.js";
 import { unitEnvironment, unitOptions } from "./unit-arguments.js";
 
 /** How a plan would run a unit's module, as far as the unit's draft says. */
@@ -19,7 +19,7 @@ export interface DraftedRun {
 }
 
 /** Undefined if the unit's source cannot be evaluated. With `remote`, a missing source is fetched. */
-export async function draftedRunOf(unit: UnitOrigin, remote?: ModuleFetcher): Promise<DraftedRun | undefined> {
+export async function draftedRunOf(unit: UnitDefinition, remote?: ModuleFetcher): Promise<DraftedRun | undefined> {
   const draft = await unit.draft();
   const { source, directory } = draft;
   if (source === undefined) return undefined;

@@ -22,7 +22,7 @@ export function extraFilesOf(
   for (const name of own.filter((each) => (isConfigurationFile(each) || isVariablesFile(each)) && isCopied(each))) {
     const file = path.join(unit.directory, name);
     const content = undefinedOnError(() => files.read(file));
-    if (content !== undefined) extra.set(name, { name, content, origin: { kind: "copied", path: files.spell(file) } });
+    if (content !== undefined) extra.set(name, { name, content, addedBy: { kind: "copied", path: files.spell(file) } });
   }
   const ofModule = new Set(namesIn(module, files));
   for (const generated of unit.generated) {
@@ -31,12 +31,12 @@ export function extraFilesOf(
     const present = ofModule.has(name) ? undefinedOnError(() => files.read(path.join(module, name))) : undefined;
     const existing = extra.get(name)?.content ?? present;
     const action = generateBlockAction(generated, existing && (() => Buffer.from(existing).toString()));
-    const origin = { kind: "generated", block: rangeWithCanonicalPath(generated.range, files) } as const;
+    const addedBy = { kind: "generated", block: rangeWithCanonicalPath(generated.range, files) } as const;
     // An empty text stands for a file that the unit removes.
     if (action === "write" || action === "remove")
-      extra.set(name, { name, content: encode(action === "write" ? generated.text : ""), origin });
+      extra.set(name, { name, content: encode(action === "write" ? generated.text : ""), addedBy });
     if (action === "write" && generated.text.includes(unknownVariable))
-      extra.set(unknownFile, { name: unknownFile, content: encode(`variable "${unknownVariable}" {}\n`), origin });
+      extra.set(unknownFile, { name: unknownFile, content: encode(`variable "${unknownVariable}" {}\n`), addedBy });
   }
   return [...extra.values()];
 }

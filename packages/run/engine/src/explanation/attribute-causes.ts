@@ -5,8 +5,8 @@ import {
   hasMark,
   indexStep,
   isWhollyKnown,
-  originsOf,
   type Path,
+  secretLabelsOf,
   type Value,
 } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
@@ -192,7 +192,7 @@ function isSecretAt(value: Value, path: Path): boolean {
   const found = valueAt(value, path);
   if (isMarked || found === undefined) return isMarked;
   // A secret of the run has no mark in the configuration, so it may be written there, as in a generated file.
-  return containsMark(found, "sensitive") || originsOf(deepMarksOf(found)).includes(givenSecret);
+  return containsMark(found, "sensitive") || secretLabelsOf(deepMarksOf(found)).includes(givenSecret);
 }
 
 const hasMarks = memoize((value: Value): boolean => deepMarksOf(value).size > 0);

@@ -93,7 +93,7 @@ export function createExplainer(input: ExplainInput, budget = new TraceBudget())
         ...origins,
         compared: change,
       });
-      const mayBeSecret = change.sensitive || output.sensitive || change.origins?.includes(givenSecret);
+      const mayBeSecret = change.sensitive || output.sensitive || change.secretLabels?.includes(givenSecret);
       return { change, written: { ...written, ...(mayBeSecret && { mayBeSecret }) } };
     },
   };

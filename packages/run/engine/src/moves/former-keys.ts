@@ -46,11 +46,11 @@ export class FormerKeys {
 
   /**
    * The keys worth trying for the component `key`, which has these vacancies. Any other would move nothing, or contradict
-   * an evident pair. `origins` are the addresses from which the configuration moves objects into it.
+   * an evident pair. `oldAddresses` are the addresses from which the configuration moves objects into it.
    */
-  of(key: string, vacancies: readonly Vacancy[], origins: readonly AbsResourceInstance[]): PossibleKeys {
+  of(key: string, vacancies: readonly Vacancy[], oldAddresses: readonly AbsResourceInstance[]): PossibleKeys {
     const placeOf = ({ address }: Vacancy): string => this.#placeOf(address, key);
-    const sources = [...vacancies.flatMap((vacancy) => this.#evident.get(vacancy)?.address ?? []), ...origins];
+    const sources = [...vacancies.flatMap((vacancy) => this.#evident.get(vacancy)?.address ?? []), ...oldAddresses];
     // Where a vacancy has its orphan, no other key may bring one. The most common such place rules out the most keys.
     const keysAt = (place: string): number => this.#all.get(place)?.size ?? 0;
     const [filled = ""] = vacancies

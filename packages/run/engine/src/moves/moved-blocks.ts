@@ -74,7 +74,7 @@ export function movedBlocks(renaming: Renaming): WithDiagnostics<readonly MovedB
 
 class Draft {
   readonly #renaming: Renaming;
-  readonly #objects: readonly { readonly origin: AbsResourceInstance; readonly target: Placed["target"] }[];
+  readonly #objects: readonly { readonly oldAddress: AbsResourceInstance; readonly target: Placed["target"] }[];
   readonly #alreadyBlocked: number;
   #statements: readonly MoveStatement[] = [];
   #placed: readonly Placed[];
@@ -91,7 +91,7 @@ class Draft {
         const address = { module, resource, key };
         const stays =
           resource.mode === "managed" && this.#isDeclared(address) && !taken.has(nameOf(address)) ? address : undefined;
-        return { origin: moves.previousAddress(address), target: destinations.get(nameOf(address)) ?? stays };
+        return { oldAddress: moves.previousAddress(address), target: destinations.get(nameOf(address)) ?? stays };
       }),
     );
     this.#placed = this.#place(moves);
@@ -186,11 +186,11 @@ class Draft {
   }
 
   #place({ moved }: Moves): readonly Placed[] {
-    const byOrigin = new Map(moved.map((move) => [nameOf(move.from), move]));
-    return this.#objects.map(({ origin, target }) => {
-      const move = byOrigin.get(nameOf(origin));
-      const at = move?.to ?? origin;
-      return { at, from: move?.isImplied === true ? origin : at, target };
+    const byOldAddress = new Map(moved.map((move) => [nameOf(move.from), move]));
+    return this.#objects.map(({ oldAddress, target }) => {
+      const move = byOldAddress.get(nameOf(oldAddress));
+      const at = move?.to ?? oldAddress;
+      return { at, from: move?.isImplied === true ? oldAddress : at, target };
     });
   }
 

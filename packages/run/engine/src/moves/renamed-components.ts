@@ -138,7 +138,7 @@ function searchModule({ path, module }: ModuleNode, leftovers: Leftovers): Modul
   const { moves, orphans, vacancies, evident } = leftovers;
   const oldBlocks = Map.groupBy(orphans, ({ address }) => blockIn(path, address));
   const newBlocks = Map.groupBy(vacancies, ({ address }) => blockIn(path, address));
-  const origins = new Set(storedInstances(moves.state).map((each) => blockIn(path, moves.previousAddress(each))));
+  const oldAddresses = new Set(storedInstances(moves.state).map((each) => blockIn(path, moves.previousAddress(each))));
   const formerKeys = new FormerKeys(path, orphans, evident, new Set(components.keys()));
   const moved = Map.groupBy(moves.moved, ({ to }) => blockIn(path, to));
   const positions = new Map(Array.from(oldBlocks.keys(), (block, position) => [block, position]));
@@ -161,7 +161,7 @@ function searchModule({ path, module }: ModuleNode, leftovers: Leftovers): Modul
   const fresh = [...components].flatMap(([key, declared]): readonly NewComponent[] => {
     const members = declared.filter((member) => !member.startsWith("data."));
     // The state knows the component under this key already.
-    if (members.some((member) => origins.has(member))) return [];
+    if (members.some((member) => oldAddresses.has(member))) return [];
     const own = members.flatMap((member) => newBlocks.get(member) ?? []);
     const sources = members.flatMap((member) => moved.get(member) ?? []).map(({ from }) => from);
     return [{ key, members, vacancies: own, ...formerKeys.of(key, own, sources) }];

@@ -223,9 +223,9 @@ const isRemoval = (action: Action): boolean => action === "delete" || action ===
 function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   const known = outputChanges.filter(({ action, after }) => action !== "delete" && isWhollyKnown(after));
   return new Map(
-    known.map(({ name, after, concealed, origins = [] }) => [
+    known.map(({ name, after, concealed, secretLabels = [] }) => [
       name,
-      concealed ? withMarks(after, concealingMarks(...origins)) : after,
+      concealed ? withMarks(after, concealingMarks(...secretLabels)) : after,
     ]),
   );
 }

@@ -141,12 +141,12 @@ class Mover {
     const arrived = this.#moved.get(formatAbsResource(from));
     const earlier = arrived?.get(from.key);
     arrived?.delete(from.key);
-    const origin = earlier?.from ?? from;
-    const recorded = this.#start.resources.get(formatAbsResource(origin));
+    const oldAddress = earlier?.from ?? from;
+    const recorded = this.#start.resources.get(formatAbsResource(oldAddress));
     invariant(recorded !== undefined, "a move starts at an instance of the state");
     const isImplied = step.isImplied && earlier?.isImplied !== false;
     const { provider } = recorded.provider;
-    this.#movesInto(to).set(to.key, { from: origin, to, range: step.range, provider, isImplied });
+    this.#movesInto(to).set(to.key, { from: oldAddress, to, range: step.range, provider, isImplied });
   }
 
   #movesInto(address: AbsResource): Map<InstanceKey, Move> {

@@ -40,10 +40,10 @@ export function withoutIgnoredChanges(
 }
 
 /** Where an object is from. An unknown in a configured one is an argument; in a planned one, the provider may compute it. */
-type Origin = "configured" | "planned";
+type ValueKind = "configured" | "planned";
 
 /** `config` with the values of `prior` at `paths`. A path that either lacks is passed over. */
-function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value, origin: Origin): Value {
+function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value, valueKind: ValueKind): Value {
   const splatAt = (path: IgnoredPath) => path.findIndex(({ kind }) => kind === "splat");
   const trimmed = paths.map((path) => path.slice(0, path.findLastIndex(({ kind }) => kind !== "splat") + 1));
   let result = config;
@@ -54,7 +54,7 @@ function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value, o
     const place = resolve(first.slice(0, splatAt(first)), result);
     const before = valueAt(prior, place);
     const rests = group.map((path) => path.slice(splatAt(path) + 1));
-    if (before !== undefined) result = updateAt(result, place, (now) => keepInElements(rests, before, now, origin));
+    if (before !== undefined) result = updateAt(result, place, (now) => keepInElements(rests, before, now, valueKind));
   }
   for (const path of trimmed) if (splatAt(path) < 0) result = keepPrior(resolve(path, result), prior, result, result);
   return result;
@@ -71,13 +71,13 @@ function resolve(steps: IgnoredPath, value: Value): Path {
   return path;
 }
 
-function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Value, origin: Origin): Value {
+function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Value, valueKind: ValueKind): Value {
   if (prior.kind !== "known" || config.kind !== "known") return config;
   const { type } = config;
   const { value, marks } = withoutMarks(config);
   if (type.kind === "set") {
     if (prior.type.kind !== "set") return config;
-    const elements = keepInSet(paths, asList(withoutMarks(prior).value), asList(value), origin);
+    const elements = keepInSet(paths, asList(withoutMarks(prior).value), asList(value), valueKind);
     return withMarks(withMarks(setValue(type.element, elements), marks), prior.marks);
   }
   const isSequence = type.kind === "list" || type.kind === "tuple";
@@ -91,7 +91,7 @@ function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Val
       ],
     ),
   );
-  return keepPaths(each, prior, config, origin);
+  return keepPaths(each, prior, config, valueKind);
 }
 
 /**
@@ -103,11 +103,11 @@ function keepInSet(
   paths: readonly IgnoredPath[],
   prior: readonly Value[],
   config: readonly Value[],
-  origin: Origin,
+  valueKind: ValueKind,
 ): readonly Value[] {
   const [only] = prior;
   if (only !== undefined && prior.length === 1 && config.length === 1)
-    return config.map((element) => keepPaths(paths, only, element, origin));
+    return config.map((element) => keepPaths(paths, only, element, valueKind));
   const free = new Set(prior);
   const paired = new Map<Value, Value>();
   // An element that sets few arguments could take the only partner of one that sets many.
@@ -117,15 +117,15 @@ function keepInSet(
       const partner = paired.has(element) ? undefined : [...free].find((before) => fits(element, before));
       if (partner === undefined) continue;
       free.delete(partner);
-      paired.set(element, keepPaths(paths, partner, element, origin));
+      paired.set(element, keepPaths(paths, partner, element, valueKind));
     }
   };
   pair((element, before) => isSatisfiedBy(element, before));
-  pair((element, before) => isSatisfiedBy(keepPaths(paths, before, element, origin), before));
+  pair((element, before) => isSatisfiedBy(keepPaths(paths, before, element, valueKind), before));
   const unpaired = (element: Value): Value => {
-    if (origin === "planned" || isWhollyKnown(element)) return element;
+    if (valueKind === "planned" || isWhollyKnown(element)) return element;
     return [...free].reduce((result, before) => {
-      const kept = keepPaths(paths, before, element, origin);
+      const kept = keepPaths(paths, before, element, valueKind);
       return isSatisfiedBy(kept, before, true) ? eitherOf(result, kept) : result;
     }, element);
   };

@@ -13,7 +13,7 @@ export function shownImport({ id = "", identity, concealed }: ImportSource): { i
 /** The id and identity with their marks, if they are secret. */
 export function importSecret({ id, identity, concealed }: ImportSource): Value | undefined {
   const source = identity ?? (id === undefined ? undefined : stringValue(id));
-  return concealed === true ? source && conceal(source, origin) : undefined;
+  return concealed === true ? source && conceal(source, secretLabel) : undefined;
 }
 
 /** Conceal the attributes of an imported object that repeat a secret id or identity. */
@@ -21,12 +21,12 @@ export function concealImported(value: Value, instance: ResourceInstance, source
   const secret = importSecret(source);
   if (secret === undefined) return withCopiesConcealed(value, instance);
   const texts = new Set(textsIn(secret));
-  const marked = transformValue(value, (_, part) => (texts.has(textOf(part)) ? conceal(part, origin) : part));
+  const marked = transformValue(value, (_, part) => (texts.has(textOf(part)) ? conceal(part, secretLabel) : part));
   return withCopiesConcealed(
     marked,
     instance,
-    tupleValue([...texts].map((text) => conceal(stringValue(text), origin))),
+    tupleValue([...texts].map((text) => conceal(stringValue(text), secretLabel))),
   );
 }
 
-const origin = "the sensitive id of an import block";
+const secretLabel = "the sensitive id of an import block";

@@ -61,9 +61,9 @@ export function withStoredAddresses(
 ): readonly ResourceInstanceChange[] {
   const renames = [...moved, ...findReimports(changes).map(moveOf)];
   if (renames.length === 0) return changes;
-  const origins = new Map(renames.map(({ from, to }) => [formatAbsResourceInstance(to), from]));
+  const oldAddresses = new Map(renames.map(({ from, to }) => [formatAbsResourceInstance(to), from]));
   return changes.map((change) => {
-    const previousAddress = origins.get(formatAbsResourceInstance(change.address));
+    const previousAddress = oldAddresses.get(formatAbsResourceInstance(change.address));
     return previousAddress === undefined ? change : { ...change, previousAddress };
   });
 }

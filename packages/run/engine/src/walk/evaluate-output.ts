@@ -1,5 +1,5 @@
 import { formatModule, formatModuleInstance, type ModuleInstance } from "@landform/addrs";
-import { outputOrigin } from "@landform/analysis";
+import { outputLabel } from "@landform/analysis";
 import { convertToConstraint, type OutputConfig } from "@landform/config";
 import {
   conceal,
@@ -11,8 +11,8 @@ import {
   dynamicNull,
   formatPath,
   isConversionError,
-  originsOf,
   rawEquals,
+  secretLabelsOf,
   type Value,
   withMark,
   withoutIngredients,
@@ -184,7 +184,7 @@ function ephemeralValue({ expression }: OutputConfig, dialect: Dialect) {
 function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialect: Dialect): Value {
   const isLost = module.parent !== undefined && hasFeature(dialect, "moduleOutputsLoseSensitivity");
   const hide = () =>
-    isLost ? conceal(withoutIngredients(value), outputOrigin(module.node, config.name)) : declareSensitive(value);
+    isLost ? conceal(withoutIngredients(value), outputLabel(module.node, config.name)) : declareSensitive(value);
   const sensitive = config.sensitive ? hide() : value;
   const marked = config.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   const { deprecated } = config;
@@ -202,7 +202,8 @@ function outputChange(config: OutputConfig, before: OutputState | undefined, val
     before: before?.value ?? dynamicNull,
     after,
     sensitive,
-    ...(!sensitive && containsMark(value, "concealed") && { concealed: true, origins: originsOf(deepMarksOf(value)) }),
+    ...(!sensitive &&
+      containsMark(value, "concealed") && { concealed: true, secretLabels: secretLabelsOf(deepMarksOf(value)) }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { formatModule, formatModuleInstance } from "@landform/addrs";
-import { receivedOrigin } from "@landform/analysis";
+import { receivedLabel } from "@landform/analysis";
 import {
   discardedAttributeWarnings,
   type InputValue,
@@ -79,7 +79,7 @@ function evaluateIn(module: LiveModule, vertex: VariableVertex, conversions: Con
   if (!diags.hasErrors) conversions.set(given?.value, prepared);
   const secrets = module.parent === undefined ? run.context.otherStates?.secrets() : undefined;
   const received = secrets?.variables.has(config.name)
-    ? conceal(prepared, receivedOrigin(secrets, config.name))
+    ? conceal(prepared, receivedLabel(secrets, config.name))
     : prepared;
   const value = markInput(config, received);
   const effects: Effect[] = [{ kind: "namedValue", of: "variable", module, name: config.name, value }];

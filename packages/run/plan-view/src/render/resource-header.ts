@@ -78,12 +78,12 @@ export function changeComments(change: ResourceChangeDocument, options: HeaderOp
   if (isForgotten) lines.push("# (destroy = false is set in the configuration)");
   return [
     ...lines.map((line) => `${isForgotten ? " " : "  "}${line}`),
-    ...originNotes(change, action, moved, style).map((line) => `  ${line}`),
+    ...historyNotes(change, action, moved, style).map((line) => `  ${line}`),
   ];
 }
 
 /** Where a moved or imported object comes from. */
-function originNotes(
+function historyNotes(
   change: ResourceChangeDocument,
   action: ResourceAction,
   moved: boolean,

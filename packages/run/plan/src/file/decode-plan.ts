@@ -4,8 +4,8 @@ import {
   dynamic,
   markAtPaths,
   nullValue,
-  originsOf,
   type Path,
+  secretLabelsOf,
   type Type,
   type Value,
 } from "@landform/cty";
@@ -83,14 +83,14 @@ function decodeResourceChange(
   if (typeof before === "string") problem(before);
   if (typeof after === "string") problem(after);
   if (typeof before === "string" || typeof after === "string") return undefined;
-  const marked = (value: Value, origins: StoredChange["origins"] = []): Value =>
-    markAtPaths(markedAt(markSensitive(value, block), change.concealed ?? [], "concealed"), origins);
+  const marked = (value: Value, secretLabels: StoredChange["secretLabels"] = []): Value =>
+    markAtPaths(markedAt(markSensitive(value, block), change.concealed ?? [], "concealed"), secretLabels);
   return {
     ...stored,
     change: {
       action: change.action,
-      before: marked(before, change.oldOrigins),
-      after: marked(after, change.origins),
+      before: marked(before, change.oldSecretLabels),
+      after: marked(after, change.secretLabels),
       ...decodeExtras(change, found, problem),
     },
   };
@@ -150,7 +150,7 @@ function decodeOutputChange(stored: StoredOutputChange, diags: DiagnosticSink): 
       diags.add(invalidPlan(`failed to decode the planned value of output ${quoted(name)}: ${text}`));
   }
   if (typeof before === "string" || typeof after === "string") return undefined;
-  const origins = (change.origins ?? []).flatMap(({ marks }) => originsOf(marks));
+  const secretLabels = (change.secretLabels ?? []).flatMap(({ marks }) => secretLabelsOf(marks));
   return {
     name,
     action: change.action,
@@ -158,7 +158,7 @@ function decodeOutputChange(stored: StoredOutputChange, diags: DiagnosticSink): 
     after,
     sensitive,
     ...(change.concealed && { concealed: true }),
-    ...(origins.length > 0 && { origins }),
+    ...(secretLabels.length > 0 && { secretLabels }),
   };
 }
 

@@ -4,8 +4,8 @@ import {
   concealedPaths,
   dynamic,
   encodeMsgpack,
-  originsOf,
   type Path,
+  secretLabelsOf,
   type Type,
   type Value,
   withoutMarksDeep,
@@ -30,7 +30,7 @@ import type { SchemaLookup } from "./decode-plan.js";
 import { writeInvocation } from "./invocation-message.js";
 import { writeDynamicValue, writePath } from "./path-message.js";
 import { FirstProblem, type ProblemSink } from "./problem-sink.js";
-import { concealedField, oldOriginsField, originsField } from "./read-change.js";
+import { concealedField, oldSecretLabelsField, secretLabelsField } from "./read-change.js";
 import {
   deferredAddressField,
   deferredChangesField,
@@ -155,7 +155,7 @@ function encodeInvocation(
 }
 
 function encodeOutputChange(
-  { name, sensitive, concealed, origins, ...change }: OutputChange,
+  { name, sensitive, concealed, secretLabels, ...change }: OutputChange,
   problems: ProblemSink,
 ): Uint8Array {
   const sink = { add: (text: string) => problems.add(`cannot write output value ${quoted(name)}: ${text}`) };
@@ -166,7 +166,7 @@ function encodeOutputChange(
     .number(1, actions.codeOf(change.action))
     .messages(2, values)
     .messages(concealedField, concealed ? [writePath([])] : [])
-    .messages(originsField, origins ? [writeOrigins([], origins)] : []);
+    .messages(secretLabelsField, secretLabels ? [writeSecretLabels([], secretLabels)] : []);
   return new MessageWriter().string(1, name).message(2, message.finish()).bool(3, sensitive).finish();
 }
 
@@ -189,9 +189,11 @@ function encodeChange(
     .messages(3, markedAmong(before.paths, "sensitive").map(writePath))
     .messages(4, markedAmong(after.paths, "sensitive").map(writePath));
   message.messages(concealedField, markedAmong([...before.paths, ...after.paths], "concealed").map(writePath));
-  const originsIn = (value: Value) =>
-    concealedPaths(value).map(({ path, marks }) => writeOrigins(path, originsOf(marks)));
-  message.messages(originsField, originsIn(change.after)).messages(oldOriginsField, originsIn(change.before));
+  const secretLabelsIn = (value: Value) =>
+    concealedPaths(value).map(({ path, marks }) => writeSecretLabels(path, secretLabelsOf(marks)));
+  message
+    .messages(secretLabelsField, secretLabelsIn(change.after))
+    .messages(oldSecretLabelsField, secretLabelsIn(change.before));
   const typeOfIdentity = identity && identityType(identity);
   const encodeIdentity = (value: Value | undefined) =>
     value === undefined || value.kind === "null"
@@ -216,8 +218,8 @@ function encodeChange(
     .finish();
 }
 
-function writeOrigins(path: Path, origins: readonly string[]): Uint8Array {
-  return new MessageWriter().message(1, writePath(path)).strings(2, origins).finish();
+function writeSecretLabels(path: Path, secretLabels: readonly string[]): Uint8Array {
+  return new MessageWriter().message(1, writePath(path)).strings(2, secretLabels).finish();
 }
 
 /** A no-op stores one value for both, and what does not exist is not stored. */

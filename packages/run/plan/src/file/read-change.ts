@@ -84,9 +84,9 @@ export function readOutputChange(bytes: Uint8Array, problems: ProblemSink): Stor
 
 /** Our own field of `Change`, `Importing` and invocations, which other tools skip. Its number is its version: another layout needs another number. */
 export const concealedField = 10_001;
-/** Our own fields of `Change`, for the new and the old value: `{ Path path = 1; repeated string origins = 2 }`. */
-export const originsField = 10_002;
-export const oldOriginsField = 10_003;
+/** Our own fields of `Change`, for the new and the old value: `{ Path path = 1; repeated string labels = 2 }`. */
+export const secretLabelsField = 10_002;
+export const oldSecretLabelsField = 10_003;
 
 /** `Change`; its values by action: a no-op has one that is both, a creation or deletion one, the others two. */
 function readChange(bytes: Uint8Array | undefined, problems: ProblemSink): StoredChange | undefined {
@@ -100,8 +100,8 @@ function readChange(bytes: Uint8Array | undefined, problems: ProblemSink): Store
   const beforeSensitive: Path[] = [];
   const afterSensitive: Path[] = [];
   const concealed: Path[] = [];
-  const origins: PathMarks[] = [];
-  const oldOrigins: PathMarks[] = [];
+  const secretLabels: PathMarks[] = [];
+  const oldSecretLabels: PathMarks[] = [];
   const rest: { -readonly [K in "importing" | "beforeIdentity" | "afterIdentity"]?: StoredChange[K] } = {};
   readMessage(bytes, (field, reader) => {
     if (field === 1) actionCode = reader.uint32();
@@ -109,8 +109,8 @@ function readChange(bytes: Uint8Array | undefined, problems: ProblemSink): Store
     else if (field === 3) beforeSensitive.push(readPath(reader.bytes(), problems));
     else if (field === 4) afterSensitive.push(readPath(reader.bytes(), problems));
     else if (field === concealedField) concealed.push(readPath(reader.bytes(), problems));
-    else if (field === originsField) origins.push(readOrigins(reader.bytes(), problems));
-    else if (field === oldOriginsField) oldOrigins.push(readOrigins(reader.bytes(), problems));
+    else if (field === secretLabelsField) secretLabels.push(readSecretLabels(reader.bytes(), problems));
+    else if (field === oldSecretLabelsField) oldSecretLabels.push(readSecretLabels(reader.bytes(), problems));
     else if (field === 5) rest.importing = readImporting(reader.bytes());
     else if (field === 6) generatedConfig = reader.string();
     else if (field === 7) rest.beforeIdentity = readDynamicValue(reader.bytes());
@@ -144,23 +144,23 @@ function readChange(bytes: Uint8Array | undefined, problems: ProblemSink): Store
     beforeSensitive,
     afterSensitive,
     ...(concealed.length > 0 && { concealed }),
-    ...(origins.length > 0 && { origins }),
-    ...(oldOrigins.length > 0 && { oldOrigins }),
+    ...(secretLabels.length > 0 && { secretLabels }),
+    ...(oldSecretLabels.length > 0 && { oldSecretLabels }),
     ...rest,
     ...(generatedConfig !== "" && { generatedConfig }),
   };
 }
 
-function readOrigins(bytes: Uint8Array, problems: ProblemSink): PathMarks {
+function readSecretLabels(bytes: Uint8Array, problems: ProblemSink): PathMarks {
   let path: Path = [];
-  const origins: string[] = [];
+  const secretLabels: string[] = [];
   readMessage(bytes, (field, reader) => {
     if (field === 1) path = readPath(reader.bytes(), problems);
-    else if (field === 2) origins.push(reader.string());
+    else if (field === 2) secretLabels.push(reader.string());
     else return false;
     return true;
   });
-  return { path, marks: concealingMarks(...origins) };
+  return { path, marks: concealingMarks(...secretLabels) };
 }
 
 /** `Importing { string id = 1; DynamicValue identity = 2 }`; in Terraform's plans the identity is field 3, and 2 is a flag. */

@@ -94,9 +94,9 @@ export interface StoredChange {
   readonly afterSensitive: readonly Path[];
   /** Where either side is concealed. Only landform writes this. */
   readonly concealed?: readonly Path[];
-  /** Those of these places that have an origin in the new and in the old value, with their marks. */
-  readonly origins?: readonly PathMarks[];
-  readonly oldOrigins?: readonly PathMarks[];
+  /** Those of these places that have a secret label in the new and in the old value, with their marks. */
+  readonly secretLabels?: readonly PathMarks[];
+  readonly oldSecretLabels?: readonly PathMarks[];
   readonly importing?: { readonly id: string; readonly identity?: Uint8Array; readonly concealed?: boolean };
   readonly generatedConfig?: string;
   readonly beforeIdentity?: Uint8Array;

@@ -131,7 +131,7 @@ const cases = [
   {
     title: "records a new output that is concealed",
     own: [{}, {}],
-    after: { "output.o": { value: "x", concealed: true, origins: ['a.b["k"].key'] } },
+    after: { "output.o": { value: "x", concealed: true, secretLabels: ['a.b["k"].key'] } },
     want: { outputs: { o: ["a.b.key"] } },
     hasNewValues: true,
   },

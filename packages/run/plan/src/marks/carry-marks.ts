@@ -3,7 +3,7 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { rawEquals } from "@landform/cty";
 import type { State, StoredObject } from "@landform/state";
-import { type AddressedInstance, instancesOf, keysIn, placeOf, recordedOrigins } from "./state-marks.js";
+import { type AddressedInstance, instancesOf, keysIn, placeOf, recordedLabels } from "./state-marks.js";
 import {
   digestOf,
   isMarkedKey,
@@ -49,14 +49,14 @@ export function carryMarks(state: State, own: MarkedState, others: readonly Mark
     if (places.length > 0) objects.set(objectDigest(instance.address), outermostPlaces(places));
   }
   const outputs = new Map<string, readonly string[]>();
-  for (const [name, { value, concealed, origins }] of state.outputs) {
+  for (const [name, { value, concealed, secretLabels }] of state.outputs) {
     const sources = [own, ...others].filter((each) => {
       const earlier = each.state.outputs.get(name);
       return earlier !== undefined && rawEquals(earlier.value, value);
     });
     if (sources.length === 0) newBlocks.add(digestOf(`output.${name}`));
     const recorded = [own, ...sources].map(({ marks }) => marks.outputs.get(name)).find(Boolean);
-    if (recorded || concealed) outputs.set(name, recorded ?? recordedOrigins(origins));
+    if (recorded || concealed) outputs.set(name, recorded ?? recordedLabels(secretLabels));
   }
   const keys = instancesOf(state)
     .flatMap(({ address }) => keysIn(address))

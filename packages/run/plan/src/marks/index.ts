@@ -8,7 +8,7 @@ export {
   withVersion,
 } from "./marks-record.js";
 export { decodeRecord, encodeRecord } from "./record-format.js";
-export { concealState, instancesOf, keysIn, placeOf, recordedOrigins } from "./state-marks.js";
+export { concealState, instancesOf, keysIn, placeOf, recordedLabels } from "./state-marks.js";
 export {
   codeEntry,
   digestOf,

@@ -33,7 +33,8 @@ export function marksInSpans(spans: readonly Span[], { lineage, serial }: Versio
   const objects = new Map<string, Place[]>();
   for (const kind of byKind.keys()) {
     const steps = kind.startsWith("[") ? parseShape(kind, isSteps) : undefined;
-    if (steps !== undefined) for (const id of idsOf(kind)) objects.getOrInsert(id, []).push({ steps, origins: [] });
+    if (steps !== undefined)
+      for (const id of idsOf(kind)) objects.getOrInsert(id, []).push({ steps, secretLabels: [] });
   }
   const isLost = found.some(({ mark }) => mark === lost);
   return {

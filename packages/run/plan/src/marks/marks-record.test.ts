@@ -7,7 +7,7 @@ const version = (serial) => ({ lineage: serial === 0 ? "" : "l", serial });
 const marking = (...ids) => ({
   ...noMarks,
   isComplete: true,
-  objects: new Map(ids.map((id) => [id, [{ steps: ["tags", "a b"], origins: [] }]])),
+  objects: new Map(ids.map((id) => [id, [{ steps: ["tags", "a b"], secretLabels: [] }]])),
 });
 
 /** Each write is the serial that it starts from, the one that it leaves, and the marked objects. */

@@ -3,7 +3,7 @@ import { marksWith } from "../../../../../tests/support/marks-notation.js";
 import { isUnusable, marksOfVersion, noRecord, withVersion } from "./marks-record.js";
 import { decodeRecord, encodeRecord } from "./record-format.js";
 
-const place = (origins, ...steps) => ({ steps, origins });
+const place = (secretLabels, ...steps) => ({ steps, secretLabels });
 const latest = {
   isComplete: true,
   isLost: false,
@@ -102,7 +102,7 @@ it("can use no record at all, and one that has noted a loss", () => {
   expect(noRecord).toEqual({ latest: marksWith({ isComplete: false }), spans: [] });
 });
 
-it("keeps all marks of an earlier version, without their origins", () => {
+it("keeps all marks of an earlier version, without their labels", () => {
   const [none, first, second] = [
     { lineage: "", serial: 0 },
     { lineage: "l", serial: 1 },

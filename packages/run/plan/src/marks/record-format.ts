@@ -44,7 +44,7 @@ export function encodeRecord(record: MarksRecord): string {
     objects: Array.from(byPlaces.values(), (group) => ({
       paths: group[0]?.[1].map(({ steps }) => steps),
       addresses: group.map(([address]) => address).sort(),
-      origins: group[0]?.[1].map(({ origins }) => origins),
+      origins: group[0]?.[1].map(({ secretLabels }) => secretLabels),
     })),
     keys: [...latest.keys].sort(),
     outputs,
@@ -67,7 +67,7 @@ export function decodeRecord(text: string | undefined): MarksRecord {
   if (document === undefined) return { ...noRecord, latest: { ...noMarks, isLost: true } };
   const { snapshot, history, variables, inputs = variables, hasSecretSource, links } = document;
   const objects = document.objects.flatMap(({ paths, addresses, origins }) => {
-    const places = paths.map((steps, index) => ({ steps, origins: origins?.[index] ?? [] }));
+    const places = paths.map((steps, index) => ({ steps, secretLabels: origins?.[index] ?? [] }));
     return addresses.map((address) => [address, places] as const);
   });
   const latest: VersionMarks = {

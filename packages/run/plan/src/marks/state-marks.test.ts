@@ -2,7 +2,7 @@ import { concealingMarks, indexStep, objectValue } from "@landform/cty";
 import { describe, expect, it } from "vitest";
 import { placeOf as addressOf } from "../../../../../tests/support/journal-notation.js";
 import { marksWith, stateWith } from "../../../../../tests/support/marks-notation.js";
-import { concealState, keysIn, placeOf, recordedOrigins } from "./state-marks.js";
+import { concealState, keysIn, placeOf, recordedLabels } from "./state-marks.js";
 import { codeEntry, digestOf, hasMarks, keysEntry, outermostPlaces } from "./version-marks.js";
 
 const unknown = "the stored value of a secret";
@@ -13,8 +13,8 @@ describe("concealing a state", () => {
   it.each([
     [{ objects: { "a.b[1]": ["rules.0 from var.k"] } }, { "a.b[1]": { concealed: ["rules.0 from var.k"] } }],
     [{ objects: { "a.c": ["key"] } }, { "a.c": { concealed: [`key from ${unknown}`] } }],
-    [{ outputs: { o: ["var.k"] } }, { "output.o": { value: 1, concealed: true, origins: ["var.k"] } }],
-    [{ outputs: { o: [] } }, { "output.o": { value: 1, concealed: true, origins: [unknown] } }],
+    [{ outputs: { o: ["var.k"] } }, { "output.o": { value: 1, concealed: true, secretLabels: ["var.k"] } }],
+    [{ outputs: { o: [] } }, { "output.o": { value: 1, concealed: true, secretLabels: [unknown] } }],
     [{}, {}],
   ])("with the marks %j", (marks, want) => {
     expect(concealState(stateWith(entries), marksWith(marks))).toEqual(stateWith({ ...entries, ...want }));
@@ -28,14 +28,14 @@ describe("concealing a state", () => {
   });
 });
 
-it("records no instance key in an origin", () => {
-  expect(recordedOrigins(['module.m["se\\"cret"].a.b["k2"].key', "a.b[0]"])).toEqual(["module.m.a.b.key", "a.b[0]"]);
-  expect(recordedOrigins(undefined)).toEqual([]);
+it("records no instance key in a label", () => {
+  expect(recordedLabels(['module.m["se\\"cret"].a.b["k2"].key', "a.b[0]"])).toEqual(["module.m.a.b.key", "a.b[0]"]);
+  expect(recordedLabels(undefined)).toEqual([]);
 });
 
 it("records no element of a set in a path", () => {
   const path = [indexStep("rules"), { kind: "index", key: objectValue({}) }];
-  expect(placeOf({ path, marks: concealingMarks("var.k") })).toEqual({ steps: ["rules"], origins: ["var.k"] });
+  expect(placeOf({ path, marks: concealingMarks("var.k") })).toEqual({ steps: ["rules"], secretLabels: ["var.k"] });
 });
 
 it("finds the keys of modules and resources, and no index", () => {
@@ -55,8 +55,8 @@ it.each([
   expect(hasMarks(marksWith(marks))).toBe(want);
 });
 
-it("keeps only the outermost places, each with all its origins", () => {
-  const at = (steps, ...origins) => ({ steps, origins });
+it("keeps only the outermost places, each with all its labels", () => {
+  const at = (steps, ...secretLabels) => ({ steps, secretLabels });
   const places = [at(["m", "k", 0], "c"), at(["m"], "a"), at(["m"], "b", "a"), at(["n", 0]), at(["n", 1])];
   expect(outermostPlaces(places)).toEqual([at(["m"], "a", "b"), at(["n", 0]), at(["n", 1])]);
 });

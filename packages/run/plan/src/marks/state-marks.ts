@@ -1,16 +1,19 @@
 import type { AbsResourceInstance } from "@landform/addrs";
-import { concealingMarks, indexStep, originsOf, type PathMarks, plainKey } from "@landform/cty";
+import { concealingMarks, indexStep, type PathMarks, plainKey, secretLabelsOf } from "@landform/cty";
 import type { InstanceState, State, StoredObject } from "@landform/state";
 import { hasMarks, type Place, placesOf, type VersionMarks } from "./version-marks.js";
 
-const unknownOrigin = ["the stored value of a secret"];
+const unknownLabel = ["the stored value of a secret"];
 
 /** `state` with `concealed` set on the objects and outputs that `marks` list. */
 export function concealState(state: State, marks: VersionMarks): State {
   if (!hasMarks(marks)) return state;
   const outputs = Array.from(state.outputs, ([name, output]) => {
-    const origins = marks.outputs.get(name);
-    return [name, origins ? { ...output, concealed: true, origins: knownOrigins(origins) } : output] as const;
+    const secretLabels = marks.outputs.get(name);
+    return [
+      name,
+      secretLabels ? { ...output, concealed: true, secretLabels: knownLabels(secretLabels) } : output,
+    ] as const;
   });
   const resources = Array.from(state.resources, ([address, resource]) => {
     const instances = Array.from(
@@ -23,12 +26,12 @@ export function concealState(state: State, marks: VersionMarks): State {
 }
 
 export function placeOf({ path, marks }: PathMarks): Place {
-  return { steps: path.flatMap((step) => plainKey(step) ?? []), origins: recordedOrigins(originsOf(marks)) };
+  return { steps: path.flatMap((step) => plainKey(step) ?? []), secretLabels: recordedLabels(secretLabelsOf(marks)) };
 }
 
-/** An origin can name an instance, whose key may be secret. */
-export function recordedOrigins(origins: readonly string[] = []): readonly string[] {
-  return origins.map((origin) => origin.replace(/\["(?:[^"\\]|\\.)*"\]/g, ""));
+/** A secret label can name an instance, whose key may be secret. */
+export function recordedLabels(secretLabels: readonly string[] = []): readonly string[] {
+  return secretLabels.map((secretLabel) => secretLabel.replace(/\["(?:[^"\\]|\\.)*"\]/g, ""));
 }
 
 export type AddressedInstance = InstanceState & { readonly address: AbsResourceInstance };
@@ -49,9 +52,9 @@ export function keysIn({ module, resource, key }: AbsResourceInstance): readonly
 
 function concealInstance(instance: InstanceState, places: readonly Place[]): InstanceState {
   if (places.length === 0) return instance;
-  const added = places.map(({ steps, origins }) => ({
+  const added = places.map(({ steps, secretLabels }) => ({
     path: steps.map(indexStep),
-    marks: concealingMarks(...knownOrigins(origins)),
+    marks: concealingMarks(...knownLabels(secretLabels)),
   }));
   const concealed = (object: StoredObject) => ({ ...object, concealed: [...(object.concealed ?? []), ...added] });
   const { current, deposed } = instance;
@@ -62,6 +65,6 @@ function concealInstance(instance: InstanceState, places: readonly Place[]): Ins
   };
 }
 
-function knownOrigins(origins: readonly string[]): readonly string[] {
-  return origins.length > 0 ? origins : unknownOrigin;
+function knownLabels(secretLabels: readonly string[]): readonly string[] {
+  return secretLabels.length > 0 ? secretLabels : unknownLabel;
 }

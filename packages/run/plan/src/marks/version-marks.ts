@@ -10,7 +10,7 @@ export interface Place {
   /** Names and indexes. */
   readonly steps: readonly (string | number)[];
   /** The phrases that name its secrets. Only the latest version has them. */
-  readonly origins: readonly string[];
+  readonly secretLabels: readonly string[];
 }
 
 /**
@@ -26,7 +26,7 @@ export interface VersionMarks {
   readonly isOfOlderRelease: boolean;
   readonly objects: ReadonlyMap<string, readonly Place[]>;
   readonly keys: ReadonlySet<string>;
-  /** The origins of each output, by its name. */
+  /** The labels of each output, by its name. */
   readonly outputs: ReadonlyMap<string, readonly string[]>;
   /** The places to which the applied code could give a secret, as `codeEntry` and `keysEntry` name them. */
   readonly code: ReadonlySet<string>;
@@ -76,6 +76,9 @@ export function hasMarks({ objects, keys, outputs }: VersionMarks): boolean {
 export function outermostPlaces(places: readonly Place[]): readonly Place[] {
   const byPath = Map.groupBy(places, ({ steps }) => JSON.stringify(steps));
   return [...byPath.values()]
-    .map((same) => ({ steps: same[0]?.steps ?? [], origins: [...new Set(same.flatMap(({ origins }) => origins))] }))
+    .map((same) => ({
+      steps: same[0]?.steps ?? [],
+      secretLabels: [...new Set(same.flatMap(({ secretLabels }) => secretLabels))],
+    }))
     .filter(({ steps }) => !steps.some((_, end) => byPath.has(JSON.stringify(steps.slice(0, end)))));
 }

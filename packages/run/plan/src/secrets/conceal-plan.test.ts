@@ -54,6 +54,6 @@ it.each([
   [["a", "a"], "Some values are hidden because they come from a."],
   [["a", "b", "c"], "Some values are hidden because they come from a, b and c."],
   [["a", "b", "c", "d"], "Some values are hidden because they come from a, b and 2 other secrets."],
-])("names the origins %j", (origins, want) => {
-  expect(hidingNote(origins)).toBe(want);
+])("names the labels %j", (secretLabels, want) => {
+  expect(hidingNote(secretLabels)).toBe(want);
 });

@@ -8,7 +8,7 @@ import { createSecretMasker } from "./secret-masker.js";
 import { minEmbeddedLength } from "./spellings.js";
 import { keysOf, textOf } from "./value-texts.js";
 
-/** The origin of the values that contain a text which the caller has declared secret. */
+/** The label of the values that contain a text which the caller has declared secret. */
 export const givenSecret = "a secret of this run";
 
 /** The secrets that are already concealed in a change. A run and each of its views ask for the same ones. */
@@ -78,12 +78,12 @@ export function withReplacedSecrets(plan: Plan, secrets: readonly string[]): rea
   return [...secrets, ...replaced];
 }
 
-function concealOutput(output: OutputChange, origin: string): OutputChange {
-  return output.sensitive || output.concealed ? output : { ...output, concealed: true, origins: [origin] };
+function concealOutput(output: OutputChange, secretLabel: string): OutputChange {
+  return output.sensitive || output.concealed ? output : { ...output, concealed: true, secretLabels: [secretLabel] };
 }
 
-function concealAt(value: Value, paths: readonly Path[], origin: string): Value {
-  const marks = concealingMarks(origin);
+function concealAt(value: Value, paths: readonly Path[], secretLabel: string): Value {
+  const marks = concealingMarks(secretLabel);
   return markAtPaths(
     value,
     paths.map((path) => ({ path, marks })),

@@ -39,8 +39,11 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
       if (seen.has(form.text)) return [];
       seen.add(form.text);
       const spans = findEncoded(form.text, depth - 1, seen);
-      const origins = spans.length === 0 ? [] : form.origins();
-      return spans.map(({ start, end }) => ({ start: origins[start] ?? 0, end: origins[end] ?? text.length }));
+      const sourceOffsets = spans.length === 0 ? [] : form.sourceOffsets();
+      return spans.map(({ start, end }) => ({
+        start: sourceOffsets[start] ?? 0,
+        end: sourceOffsets[end] ?? text.length,
+      }));
     });
     return [...direct, ...inBase64, ...escaped];
   };

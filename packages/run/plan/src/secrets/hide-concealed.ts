@@ -4,9 +4,9 @@ import {
   containsMarked,
   isSecret,
   markAtPaths,
-  originsOf,
   type PathMarks,
   rawEquals,
+  secretLabelsOf,
   type Value,
   walkValue,
   withoutMarksDeep,
@@ -28,7 +28,7 @@ export function hideConcealed(plan: Plan): Plan {
       config: markAtPaths(each.config, asSensitive(each.config, "concealed")),
     })),
     outputChanges: plan.outputChanges.map((each) =>
-      each.concealed || each.origins ? { ...each, sensitive: true } : each,
+      each.concealed || each.secretLabels ? { ...each, sensitive: true } : each,
     ),
   };
 }
@@ -41,7 +41,7 @@ function hasConcealed({ changes, drift, deferred, invocations, outputChanges }: 
     drift.some(inResource) ||
     deferred.some(({ change }) => inResource(change)) ||
     invocations.some(({ config }) => containsMark(config, "concealed")) ||
-    outputChanges.some(({ concealed, origins }) => concealed === true || origins !== undefined)
+    outputChanges.some(({ concealed, secretLabels }) => concealed === true || secretLabels !== undefined)
   );
 }
 
@@ -80,18 +80,20 @@ function asSensitive(value: Value, mark: string): readonly PathMarks[] {
   return paths.filter(({ marks }) => marks.has(mark)).map(({ path }) => ({ path, marks: sensitive }));
 }
 
-/** The origins of the values that the text of `plan` hides, although Terraform and OpenTofu would show them. */
-export function planOrigins({ mode, changes, drift, invocations, outputChanges }: Plan): readonly string[] {
+/** The labels of the values that the text of `plan` hides, although Terraform and OpenTofu would show them. */
+export function secretLabelsInPlan({ mode, changes, drift, invocations, outputChanges }: Plan): readonly string[] {
   const shown = mode === "refresh-only" ? drift : changes.filter(hasEffect);
   return [
-    ...shown.flatMap(({ change }) => changeOrigins(change)),
-    ...invocations.flatMap(({ config }) => valueOrigins(config)),
-    ...outputChanges.flatMap(({ action, sensitive, origins = [] }) => (action === "no-op" || sensitive ? [] : origins)),
+    ...shown.flatMap(({ change }) => labelsInChange(change)),
+    ...invocations.flatMap(({ config }) => labelsInValue(config)),
+    ...outputChanges.flatMap(({ action, sensitive, secretLabels = [] }) =>
+      action === "no-op" || sensitive ? [] : secretLabels,
+    ),
   ];
 }
 
 /** The text of an existing object leaves out the attributes that do not change, except for those that identify it. */
-function changeOrigins({ before, after, importing }: Change): readonly string[] {
+function labelsInChange({ before, after, importing }: Change): readonly string[] {
   if (concealedPaths(before).length + concealedPaths(after).length === 0) return [];
   const marked = [before, after].flatMap((value) => asSensitive(value, "sensitive"));
   const [old, planned] = [before, after].map((value) => attributesOf(markAtPaths(value, marked)));
@@ -99,7 +101,7 @@ function changeOrigins({ before, after, importing }: Change): readonly string[] 
     const sides = [old?.get(name), planned?.get(name)].filter((side) => side !== undefined);
     const [first, second] = sides.map((side) => withoutMarksDeep(side).value);
     const isUnchanged = first !== undefined && second !== undefined && rawEquals(first, second);
-    return isUnchanged && !importing && !["id", "name", "tags"].includes(name) ? [] : sides.flatMap(valueOrigins);
+    return isUnchanged && !importing && !["id", "name", "tags"].includes(name) ? [] : sides.flatMap(labelsInValue);
   });
 }
 
@@ -112,19 +114,19 @@ export function hiddenPaths(value: Value): readonly PathMarks[] {
   const paths: PathMarks[] = [];
   walkValue(value, (path, part) => {
     const { kind, marks } = part;
-    if (kind !== "null" && !marks.has("sensitive") && originsOf(marks).length > 0) paths.push({ path, marks });
+    if (kind !== "null" && !marks.has("sensitive") && secretLabelsOf(marks).length > 0) paths.push({ path, marks });
     return !isSecret(marks) && containsMarked(part);
   });
   return paths;
 }
 
-function valueOrigins(value: Value): readonly string[] {
-  return hiddenPaths(value).flatMap(({ marks }) => originsOf(marks));
+function labelsInValue(value: Value): readonly string[] {
+  return hiddenPaths(value).flatMap(({ marks }) => secretLabelsOf(marks));
 }
 
 /** The line that explains why a view hides more than Terraform and OpenTofu do. Undefined if it does not. */
-export function hidingNote(origins: readonly string[]): string | undefined {
-  const distinct = [...new Set(origins)];
+export function hidingNote(secretLabels: readonly string[]): string | undefined {
+  const distinct = [...new Set(secretLabels)];
   if (distinct.length === 0) return undefined;
   const named = distinct.length > 3 ? [...distinct.slice(0, 2), `${distinct.length - 2} other secrets`] : distinct;
   const list = [named.slice(0, -1).join(", "), named.at(-1)].filter(Boolean).join(" and ");

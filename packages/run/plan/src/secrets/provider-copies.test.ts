@@ -6,7 +6,7 @@ import {
   mapValue,
   nullValue,
   objectValue,
-  originsOf,
+  secretLabelsOf,
   string,
   stringValue,
   withMark,
@@ -88,6 +88,6 @@ it("searches the result of a data source only for what it was given", () => {
 it.each([
   [secret("hunter2"), "the secret in test_object.a.name"],
   [conceal(stringValue("hunter2"), "another root"), "another root"],
-])("names the origin of a copy", (name, origin) => {
-  expect(originsOf(hidden({ name }, { arn: "arn:hunter2" }).at(0).marks)).toEqual([origin]);
+])("names the label of a copy", (name, secretLabel) => {
+  expect(secretLabelsOf(hidden({ name }, { arn: "arn:hunter2" }).at(0).marks)).toEqual([secretLabel]);
 });

@@ -12,11 +12,11 @@ import {
   isSecret,
   type Marks,
   markAtPaths,
-  originsOf,
   type Path,
   type PathMarks,
   pathStartsWith,
   rawEquals,
+  secretLabelsOf,
   type Value,
   walkValue,
   withoutMarksDeep,
@@ -66,8 +66,8 @@ export function concealEarlierCopies(stored: Value, config: Value, object: Omit<
   if (configured.length === 0) return marked;
   const isConfigured = ({ path }: Secret): boolean => configured.some((each) => pathStartsWith(path, each.path));
   const replaced = [...configured, ...markedParts(marked, object.address).filter(isConfigured)];
-  const origins = new Set(replaced.flatMap(({ marks }) => originsOf(marks)));
-  const bare = hasIngredients(config) ? withoutCopies(marked, origins, { ...object, config }) : marked;
+  const secretLabels = new Set(replaced.flatMap(({ marks }) => secretLabelsOf(marks)));
+  const bare = hasIngredients(config) ? withoutCopies(marked, secretLabels, { ...object, config }) : marked;
   const others = secretsOf(bare, object).filter((each) => !isConfigured(each));
   return withCopiesOf([...configured, ...others], bare, object);
 }
@@ -89,13 +89,19 @@ function withCopiesOf(secrets: readonly Secret[], value: Value, object: Provider
   return markAtPaths(value, copies);
 }
 
-/** Undo an earlier search for the secrets with these `origins`. */
-function withoutCopies(value: Value, origins: ReadonlySet<string>, { schema, config = value }: ProviderObject): Value {
+/** Undo an earlier search for the secrets with these `secretLabels`. */
+function withoutCopies(
+  value: Value,
+  secretLabels: ReadonlySet<string>,
+  { schema, config = value }: ProviderObject,
+): Value {
   const { value: plain, paths } = withoutMarksDeepWithPaths(value);
   const isCopy = ({ path, marks }: PathMarks): boolean => {
     const isResult = !isArgument(schema, path) && ["null", "pathError"].includes(applyPath(config, path).kind);
-    const own = originsOf(marks);
-    return isResult && own.length > 0 && !marks.has("sensitive") && own.every((origin) => origins.has(origin));
+    const own = secretLabelsOf(marks);
+    return (
+      isResult && own.length > 0 && !marks.has("sensitive") && own.every((secretLabel) => secretLabels.has(secretLabel))
+    );
   };
   return markAtPaths(
     plain,
@@ -128,7 +134,7 @@ function secretsOf(value: Value, object: ProviderObject): readonly Secret[] {
   const bySchema = sensitivePaths(value, schema);
   // The marks inside a set move to the set.
   const isOnlyBySchema = ({ path, value: part }: Secret): boolean =>
-    originsOf(marksAt(value, path)).length === 0 &&
+    secretLabelsOf(marksAt(value, path)).length === 0 &&
     bySchema.some((each) => pathStartsWith(each, path) && (each.length === path.length || part.type.kind === "set"));
   const marked = config === undefined ? own.filter((each) => !isOnlyBySchema(each)) : given;
   return [...marked, ...own.filter((each) => isGenerated(each, object))];
@@ -141,8 +147,8 @@ function markedParts(value: Value, address: AbsResource, withUnknown = false): r
     const part = applyPath(plain, path);
     if (!(isSecret(marks) || marks.has("ephemeral"))) return [];
     if (part.kind !== "known" && !(part.kind === "unknown" && withUnknown)) return [];
-    const origins = originsOf(marks);
-    const copyMarks = origins.length > 0 ? concealingMarks(...origins) : argumentMarks(address, path);
+    const secretLabels = secretLabelsOf(marks);
+    const copyMarks = secretLabels.length > 0 ? concealingMarks(...secretLabels) : argumentMarks(address, path);
     return [{ path, value: part, marks: copyMarks, texts: [secretTextsOf(part)], repeated: secretPlaces(part) }];
   });
 }
@@ -152,7 +158,7 @@ export function secretArgumentMarks(address: AbsResource, names: readonly string
   return names.map((name) => [attributeStep(name)]).map((path) => ({ path, marks: argumentMarks(address, path) }));
 }
 
-/** The marks that name the argument at `path` as the origin of a copy. */
+/** The marks that name the argument at `path` as the label of a copy. */
 function argumentMarks(address: AbsResource, path: Path): Marks {
   const block = formatConfigResource(configResourceOf(address));
   return concealingMarks(`the secret in ${block}${formatPath(path.slice(0, 1))}`);

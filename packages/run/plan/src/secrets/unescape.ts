@@ -2,7 +2,7 @@
 export interface Unescaped {
   readonly text: string;
   /** For each position in `text`, and for its end, the position in the original. */
-  readonly origins: () => readonly number[];
+  readonly sourceOffsets: () => readonly number[];
 }
 
 /** The escapes of JSON, YAML and `format("%q")`, and the line breaks with which YAML folds a long string. */
@@ -42,18 +42,18 @@ function fromUrl(sequence: string): string {
 
 function replaced(text: string, escapes: RegExp, decode: (sequence: string) => string): Unescaped | undefined {
   const result = text.replace(escapes, decode);
-  return result === text ? undefined : { text: result, origins: () => originsIn(text, escapes, decode) };
+  return result === text ? undefined : { text: result, sourceOffsets: () => sourceOffsetsIn(text, escapes, decode) };
 }
 
-function originsIn(text: string, escapes: RegExp, decode: (sequence: string) => string): readonly number[] {
-  const origins: number[] = [];
+function sourceOffsetsIn(text: string, escapes: RegExp, decode: (sequence: string) => string): readonly number[] {
+  const sourceOffsets: number[] = [];
   let copied = 0;
   for (const { 0: sequence, index } of text.matchAll(escapes)) {
     const { length } = decode(sequence);
-    while (copied < index) origins.push(copied++);
-    for (let offset = 0; offset < length; offset++) origins.push(index + offset);
+    while (copied < index) sourceOffsets.push(copied++);
+    for (let offset = 0; offset < length; offset++) sourceOffsets.push(index + offset);
     copied += sequence.length;
   }
-  while (copied <= text.length) origins.push(copied++);
-  return origins;
+  while (copied <= text.length) sourceOffsets.push(copied++);
+  return sourceOffsets;
 }

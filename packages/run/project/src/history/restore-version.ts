@@ -59,20 +59,20 @@ export async function restoreVersion(
   const known = await lastKnownState(session, file);
   const lacked = lackedObjects(known, file.state);
   const differences = restoredDifferences(manager.state, file.state, lacked);
-  const origin = await originOf(session, version.id, file, lacked.length > 0);
-  const warnings = origin === "overtakenCopy" && differences.length > 0 ? [overtaken] : [];
+  const versionKind = await versionKindOf(session, version.id, file, lacked.length > 0);
+  const warnings = versionKind === "overtakenCopy" && differences.length > 0 ? [overtaken] : [];
   const value = { version, isCopy: isCopyId(version.id), differences };
   if (dryRun) return { value, diagnostics: warnings };
 
   const risks = [
     ...(manager.damage ? [`${describeDamage(manager.damage)} It may have had objects that this version lacks.`] : []),
-    ...(lacked.length > 0 && origin !== "undo" ? [hideKeys(describeLacked(lacked), project)] : []),
+    ...(lacked.length > 0 && versionKind !== "undo" ? [hideKeys(describeLacked(lacked), project)] : []),
   ].join("\n\n");
   if (risks !== "" && typeof approve === "string") return failed(`${risks}\n\n${approve}`);
   if (risks !== "" && typeof approve !== "string" && !(await approve(risks)))
     return failed("The restore was cancelled, and the state is unchanged.");
 
-  const serial = await restoredSerial(reader, file, origin === "undo");
+  const serial = await restoredSerial(reader, file, versionKind === "undo");
   if (serial.kind !== "done") return { value: undefined, diagnostics: [serial.problem] };
   // Objects that an interrupted run may have created stay listed.
   const state = withUnknownCreates(file.state, distinct([...unknownCreatesIn(file.state), ...unknownCreatesIn(known)]));
@@ -113,7 +113,7 @@ function restoredDifferences(state: State, restored: State, lacked: readonly str
 }
 
 /** `undo`: the state is still what the edit left that replaced this version. */
-async function originOf(
+async function versionKindOf(
   { manager, copies }: StateSession,
   id: string,
   file: StateFile,

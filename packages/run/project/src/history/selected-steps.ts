@@ -91,10 +91,10 @@ export class SelectedSteps {
 
   /** Before an object was added at an address or moved there, that address belonged to another one. */
   #follow(selected: readonly Difference[]): void {
-    const origins = selected.flatMap(({ previousAddress }) => previousAddress ?? []);
+    const oldAddresses = selected.flatMap(({ previousAddress }) => previousAddress ?? []);
     for (const { entry, action } of selected)
       if (action === "added" || action === "moved") this.#followed.delete(entry.address);
-    for (const address of origins) this.#followed.add(structuredClone(address));
+    for (const address of oldAddresses) this.#followed.add(structuredClone(address));
   }
 
   #keep(version: ReadVersion): void {

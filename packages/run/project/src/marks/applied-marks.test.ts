@@ -99,7 +99,11 @@ describe("the places in an object", () => {
 });
 
 it("records secret keys and concealed outputs", () => {
-  const state = { 'a.b["k"]': {}, 'a.b["plain"]': {}, "output.o": { value: 1, concealed: true, origins: ["var.k"] } };
+  const state = {
+    'a.b["k"]': {},
+    'a.b["plain"]': {},
+    "output.o": { value: 1, concealed: true, secretLabels: ["var.k"] },
+  };
   expect(marksAfter({ state, sources: { keys: ["k"] } })).toEqual(
     marksWith({ keys: ["k"], outputs: { o: ["var.k"] } }),
   );

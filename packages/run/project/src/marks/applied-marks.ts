@@ -11,7 +11,7 @@ import {
   type Place,
   placeOf,
   placesOf,
-  recordedOrigins,
+  recordedLabels,
   type VersionMarks,
 } from "@landform/plan/marks";
 import type { State, StoredObject } from "@landform/state";
@@ -45,9 +45,9 @@ export function appliedMarks(
   const keys = instancesOf(state)
     .flatMap(({ address }) => keysIn(address))
     .filter(({ key, block }) => isSecretKey?.(key, block) === true || (!isWhole && isMarkedKey(old, key)));
-  const outputs = [...state.outputs].flatMap(([name, { concealed, origins }]) => {
+  const outputs = [...state.outputs].flatMap(([name, { concealed, secretLabels }]) => {
     const kept = isWhole ? undefined : old.outputs.get(name);
-    return concealed || kept ? [[name, concealed ? recordedOrigins(origins) : (kept ?? [])] as const] : [];
+    return concealed || kept ? [[name, concealed ? recordedLabels(secretLabels) : (kept ?? [])] as const] : [];
   });
   const earlierBlocks = blocksIn(plan.previousRunState);
   const code = codePlaces(root, sources?.received(), state).filter(({ block, entry }) => {
@@ -70,7 +70,10 @@ export function readPlaces(sources: SecretSources | undefined): ReadonlyMap<stri
   return new Map(
     read.map(([address, outputs]) => [
       digestOf(address),
-      Array.from(outputs, ([name, origin]) => ({ steps: ["outputs", name], origins: recordedOrigins([origin]) })),
+      Array.from(outputs, ([name, secretLabel]) => ({
+        steps: ["outputs", name],
+        secretLabels: recordedLabels([secretLabel]),
+      })),
     ]),
   );
 }

@@ -75,8 +75,8 @@ describe("the doubts about the version of a plan", () => {
       undefined,
       { ...none, canReadSecret: true, hasSecretInput: true },
     ],
-  ])("%s", (_, origin, sources, want) => {
-    expect(keeperOf(version, sources).doubtsAbout(origin)).toEqual(want);
+  ])("%s", (_, metadata, sources, want) => {
+    expect(keeperOf(version, sources).doubtsAbout(metadata)).toEqual(want);
   });
 });
 
@@ -92,7 +92,7 @@ describe("the outputs of a remote state", () => {
   it("are restored from a saved plan", () => {
     const restored = [];
     const restore = (_, links, markedOutputs) => restored.push(links, markedOutputs(address));
-    const plan = planOf({ origin: recorded(stored, { links: [{ id: 1 }] }) });
+    const plan = planOf({ metadata: recorded(stored, { links: [{ id: 1 }] }) });
     new MarksKeeper(sourcesOf({ restore })).onPlanRead(plan);
     expect(restored).toEqual([[{ id: 1 }], ["key"]]);
     const plain = new MarksKeeper();
@@ -136,15 +136,15 @@ describe("instance keys", () => {
     ["no record, and a secret in reach", version, { outputs: ["key"] }, true],
     ["no record, and no secret", version, undefined, false],
     ["a record", recorded(), { outputs: ["key"] }, false],
-  ])("that a plan removes are judged with %s", (_, origin, sources, isHidden) => {
+  ])("that a plan removes are judged with %s", (_, metadata, sources, isHidden) => {
     const changes = [
       changeOf("delete", 'a.b["gone-1"]'),
       changeOf("delete", 'a.b["word"]'),
       changeOf("delete", 'a.b["kept-1"]'),
       changeOf("create", 'a.c["kept-1"]'),
     ];
-    const keeper = keeperOf(origin, sources);
-    keeper.concealRemovedKeys(planOf({ origin, changes, drift: [changeOf("delete", 'a.b["gone-2"]')] }));
+    const keeper = keeperOf(metadata, sources);
+    keeper.concealRemovedKeys(planOf({ metadata, changes, drift: [changeOf("delete", 'a.b["gone-2"]')] }));
     const keys = ["gone-1", "gone-2", "word", "kept-1"];
     expect(shown(keeper, ...keys)).toEqual(isHidden ? ["(1)", "(2)", "word", "kept-1"] : keys);
   });
@@ -167,8 +167,8 @@ describe("instance keys", () => {
 });
 
 describe("the copy for a saved plan", () => {
-  const copyOf = (origin, sources?, state = {}) => {
-    const text = keeperOf(origin, sources).forSavedPlan(planOf({ origin, priorState: stateWith(state) }));
+  const copyOf = (metadata, sources?, state = {}) => {
+    const text = keeperOf(metadata, sources).forSavedPlan(planOf({ metadata, priorState: stateWith(state) }));
     return text && decodeRecord(text);
   };
   const stored = {
@@ -196,8 +196,8 @@ describe("the copy for a saved plan", () => {
   });
 
   it("stays as it is if the plan came from a file", () => {
-    const origin = recorded(stored, { links: [], hasSecretSource: true });
-    expect(copyOf(origin, undefined, state)).toEqual(decodeRecord(origin.marks));
+    const metadata = recorded(stored, { links: [], hasSecretSource: true });
+    expect(copyOf(metadata, undefined, state)).toEqual(decodeRecord(metadata.marks));
   });
 
   it.each([
@@ -218,8 +218,8 @@ describe("the copy for a saved plan", () => {
       {},
       { isComplete: false, objects: { [reader]: ["outputs.key from output key"] } },
     ],
-  ])("%s", (_, origin, sources, state, want) => {
-    expect(copyOf(origin, sources, state)?.latest).toEqual(want && marksWith(want));
+  ])("%s", (_, metadata, sources, state, want) => {
+    expect(copyOf(metadata, sources, state)?.latest).toEqual(want && marksWith(want));
   });
 });
 
@@ -230,12 +230,12 @@ describe("after an apply", () => {
     stored = version,
     sources,
     state = { "a.b": {} },
-    origin = version,
+    metadata = version,
     keeper = keeperOf(stored, sources),
   }) {
     const text = keeper.afterApply({
       root,
-      plan: planOf({ origin }),
+      plan: planOf({ metadata }),
       state: stateWith(state),
       stored: next,
       isPartial: false,
@@ -280,8 +280,8 @@ describe("after an apply", () => {
     [{}, false],
   ])("the places of a data source come from the plan's record with %j: %s", (members, isKept) => {
     const marks = { objects: { "data.a.b": ["key"] } };
-    const origin = recorded(marks, members);
-    expect(recordAfter({ stored: origin, origin, state: { "data.a.b": {} } }).latest).toEqual(
+    const metadata = recorded(marks, members);
+    expect(recordAfter({ stored: metadata, metadata, state: { "data.a.b": {} } }).latest).toEqual(
       marksWith(isKept ? marks : {}),
     );
   });

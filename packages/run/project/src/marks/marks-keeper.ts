@@ -49,7 +49,7 @@ export class MarksKeeper implements StateMarks {
   }
 
   onPlanRead(plan: MarkedPlan): void {
-    this.onRead(plan.origin);
+    this.onRead(plan.metadata);
     this.#sources?.restore(plan, this.#record.links, (reader) => this.#markedOutputs(reader));
   }
 
@@ -78,9 +78,9 @@ export class MarksKeeper implements StateMarks {
     return !this.hasCurrentRecord || this.#markedOutputs(reader).includes(output);
   }
 
-  doubtsAbout(origin: SavedMarks): ReturnType<StateMarks["doubtsAbout"]> {
-    const record = decodeRecord(origin.marks);
-    const { isComplete, isLost } = this.#marksIn(record, origin);
+  doubtsAbout(metadata: SavedMarks): ReturnType<StateMarks["doubtsAbout"]> {
+    const record = decodeRecord(metadata.marks);
+    const { isComplete, isLost } = this.#marksIn(record, metadata);
     if (isComplete) return undefined;
     // A plan of 0.10 or earlier does not say where its secrets have entered.
     const hasUnknownSource = record.hasSecretSource === true && record.links === undefined;
@@ -118,7 +118,7 @@ export class MarksKeeper implements StateMarks {
   }
 
   concealRemovedKeys(plan: MarkedPlan): void {
-    const doubts = this.doubtsAbout(plan.origin);
+    const doubts = this.doubtsAbout(plan.metadata);
     this.concealKeys(doubts?.isLost || doubts?.canReadSecret ? removedKeys(plan) : []);
   }
 
@@ -131,9 +131,9 @@ export class MarksKeeper implements StateMarks {
     );
   }
 
-  forSavedPlan({ origin, priorState }: MarkedPlan): string | undefined {
-    const record = decodeRecord(origin.marks);
-    const marks = this.#marksIn(record, origin);
+  forSavedPlan({ metadata, priorState }: MarkedPlan): string | undefined {
+    const record = decodeRecord(metadata.marks);
+    const marks = this.#marksIn(record, metadata);
     const objects = new Map(marks.objects);
     // A plan that was itself read from a file has no marks in its states.
     const reads = record.links === undefined ? instancesOf(priorState) : [];
@@ -144,10 +144,10 @@ export class MarksKeeper implements StateMarks {
     }
     for (const [digest, places] of readPlaces(this.#sources))
       objects.set(digest, outermostPlaces([...(objects.get(digest) ?? []), ...places]));
-    if (origin.marks === undefined && !this.hasSecretSource && objects.size === 0) return undefined;
+    if (metadata.marks === undefined && !this.hasSecretSource && objects.size === 0) return undefined;
     return encodeRecord({
       latest: { ...marks, objects },
-      version: origin,
+      version: metadata,
       spans: [],
       variables: this.#sources?.variables,
       hasSecretSource: this.hasSecretSource || record.hasSecretSource,
@@ -157,7 +157,7 @@ export class MarksKeeper implements StateMarks {
 
   afterApply(applied: AppliedState): string | undefined {
     const { root, plan, state, stored } = applied;
-    const copy = decodeRecord(plan.origin.marks);
+    const copy = decodeRecord(plan.metadata.marks);
     const saved = copy.links === undefined && copy.hasSecretSource === undefined ? undefined : copy.latest;
     const earlierInputs = (this.#record.inputs ?? []).filter((name) => root.module.variables.has(name));
     const marks = appliedMarks(applied, { stored: this.#marks, saved, inputs: earlierInputs }, this.#sources);

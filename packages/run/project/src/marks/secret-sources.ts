@@ -15,7 +15,7 @@ export interface SecretSources {
   /** The same without remote states. */
   hasSecretInput(): boolean;
   received(): ReceivedSecrets | undefined;
-  /** The secret outputs of each remote state, with their origins, by the address of its data source. */
+  /** The secret outputs of each remote state, with their labels, by the address of its data source. */
   readOutputs(): ReadonlyMap<string, ReadonlyMap<string, string>>;
   keyTest(root: ModuleNode): KeyTest;
   /** Whether the `for_each` of any block takes one of them. */

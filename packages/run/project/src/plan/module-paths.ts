@@ -14,7 +14,7 @@ import type { Project } from "../project.js";
 import { isInPackages, keyOf } from "./built-file.js";
 import { callsOf, isCallWithin, writersIn } from "./file-writers.js";
 import { planInOwnFolder } from "./longer-path-warning.js";
-import type { PlanOrigin, ProjectPlan } from "./plan-origin.js";
+import type { PlanMetadata, ProjectPlan } from "./plan-metadata.js";
 import type { SharedFolder } from "./shared-builds.js";
 import { createPathFinder, textsOfState } from "./stored-paths.js";
 import {
@@ -27,7 +27,7 @@ import {
 } from "./usual-folder.js";
 
 interface PlacedPlan extends Result<Plan> {
-  readonly paths?: Pick<PlanOrigin, "hasUsualPaths" | "builtFiles">;
+  readonly paths?: Pick<PlanMetadata, "hasUsualPaths" | "builtFiles">;
 }
 
 interface Planning {
@@ -105,7 +105,7 @@ export function applyWithPlannedPaths<T>(
   plan: ProjectPlan,
   apply: Operation<T>,
 ): Promise<Result<T>> {
-  const folder = plan.origin.hasUsualPaths ? packagesUsingTheirPath(project) : undefined;
+  const folder = plan.metadata.hasUsualPaths ? packagesUsingTheirPath(project) : undefined;
   return folder === undefined ? apply(context) : applyInUsualFolder({ project, folder, context }, plan, apply);
 }
 
@@ -114,7 +114,7 @@ export function createOwnBuildTest(
   project: Project,
   plan: ProjectPlan,
 ): (module: ModuleInstance, absolutePath: string) => boolean {
-  const folder = plan.origin.hasUsualPaths ? packagesUsingTheirPath(project) : undefined;
+  const folder = plan.metadata.hasUsualPaths ? packagesUsingTheirPath(project) : undefined;
   return (module, absolutePath) => {
     if (!folder?.mayWrite) return false;
     const file = withSlashes(path.relative(folder.usual, absolutePath));

@@ -14,15 +14,15 @@ const dialect = dialects.terraform;
 const rule = (name, value) => `lifecycle "terraform_data.${name}" {\n prevent_destroy = ${value}\n}\n`;
 
 /** Save the first plan of the root `infra` as `infra/saved`. */
-async function save(files = {}, origin = {}) {
+async function save(files = {}, metadata = {}) {
   writeFiles(".", { "infra/main.tf": 'resource "terraform_data" "a" {}', ...files });
   const { value: project } = await openProject({ dialect, directory: "infra" });
   const { value: session } = await StateSession.open(project, {});
   const { value: plan } = await planProject(project, session, { variables: new Map() });
   await session.close();
-  expect(await writeProjectPlan(project, { ...plan, origin: { ...plan.origin, ...origin } }, "infra/saved")).toEqual(
-    [],
-  );
+  expect(
+    await writeProjectPlan(project, { ...plan, metadata: { ...plan.metadata, ...metadata } }, "infra/saved"),
+  ).toEqual([]);
 }
 
 async function refusals(options = {}) {

@@ -45,7 +45,7 @@ import {
 import { otherPlanFileDetail } from "./other-plan-files.js";
 import { placeOfRoot } from "./place-of-root.js";
 import { isZip, readPlanBytes, unreadableSize } from "./plan-bytes.js";
-import { fingerprintsOfOrigin, type ProjectPlan, stateMismatches } from "./plan-origin.js";
+import { type ProjectPlan, plannedFingerprints, stateMismatches } from "./plan-metadata.js";
 import { pendingChecks } from "./policy-checks.js";
 import { readAsItsRelease } from "./read-as-its-release.js";
 
@@ -69,21 +69,21 @@ export async function encodeProjectPlan(
   if (encryption === undefined) return failed(...diagnostics);
   const schemas = await SchemaCatalog.load(project, providersIn(plan));
   // The file has no other place for the secrets that data sources have returned.
-  const marks = hasConcealedReads(plan.priorState) ? await keepMarks(project, plan.origin) : marksOf(project);
+  const marks = hasConcealedReads(plan.priorState) ? await keepMarks(project, plan.metadata) : marksOf(project);
   const content = {
     plan: { ...plan, ...pendingChecks(plan) },
-    lineage: plan.origin.lineage,
-    serial: plan.origin.serial,
-    fingerprints: fingerprintsOfOrigin(plan.origin),
-    recovery: plan.origin.recovery,
-    marks: marks?.forSavedPlan(plan) ?? plan.origin.marks,
-    checkout: plan.origin.checkout,
-    isRound: plan.origin.isRound,
-    hasUsualPaths: plan.origin.hasUsualPaths,
-    builtFiles: plan.origin.builtFiles,
+    lineage: plan.metadata.lineage,
+    serial: plan.metadata.serial,
+    fingerprints: plannedFingerprints(plan.metadata),
+    recovery: plan.metadata.recovery,
+    marks: marks?.forSavedPlan(plan) ?? plan.metadata.marks,
+    checkout: plan.metadata.checkout,
+    isRound: plan.metadata.isRound,
+    hasUsualPaths: plan.metadata.hasUsualPaths,
+    builtFiles: plan.metadata.builtFiles,
     declinesRecovery: await declinesRecovery(project),
-    rootRecord: plan.origin.rootRecord,
-    place: plan.origin.place ?? placeOfRoot(project),
+    rootRecord: plan.metadata.rootRecord,
+    place: plan.metadata.place ?? placeOfRoot(project),
     config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
@@ -280,7 +280,7 @@ async function decodeOpened(
   const { fingerprints, recovery, marks, rootRecord, place, checkout, isRound, hasUsualPaths, builtFiles } = read;
   const paths = { hasUsualPaths, builtFiles };
   const { sources } = opened.value;
-  const origin = {
+  const metadata = {
     lineage,
     serial,
     fingerprints,
@@ -293,7 +293,7 @@ async function decodeOpened(
     ...paths,
     sources,
   };
-  const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
+  const plan = { ...decoded.value, metadata: isDirectoryKnown ? metadata : { ...metadata, problem: unknownDirectory } };
   opened.value.otherStates?.marks?.onPlanRead(plan);
   const project = { ...opened.value, declinesRecovery: read.declinesRecovery };
   const value: OpenedPlan = {

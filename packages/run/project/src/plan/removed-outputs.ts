@@ -7,16 +7,19 @@ import type { Project } from "../project.js";
 
 type OutputsProject = MarkedProject & Partial<Pick<Project, "root">>;
 
-const origins = ["a removed output, which may hold a secret"];
+const secretLabels = ["a removed output, which may hold a secret"];
 
 /** Conceal the outputs that the configuration has lost, if the state holds anything sensitive. For a state without a record. */
 export function concealRemovedOutputs<P extends Plan>(plan: P, project: OutputsProject): P {
   const isDeclared = (name: string): boolean => project.root?.module.outputs.has(name) ?? plan.mode === "destroy";
   const isExposed = (output: OutputChange): boolean =>
-    output.action === "delete" && !output.sensitive && output.origins === undefined && !isDeclared(output.name);
+    output.action === "delete" && !output.sensitive && output.secretLabels === undefined && !isDeclared(output.name);
   const mayHoldSecret = (): boolean =>
     project.otherStates?.secrets() !== undefined ||
     holdsSecret(withRecordedMarks(plan.previousRunState, project), plan.changes, "before");
   if (!plan.outputChanges.some(isExposed) || !mayHoldSecret()) return plan;
-  return { ...plan, outputChanges: plan.outputChanges.map((each) => (isExposed(each) ? { ...each, origins } : each)) };
+  return {
+    ...plan,
+    outputChanges: plan.outputChanges.map((each) => (isExposed(each) ? { ...each, secretLabels } : each)),
+  };
 }

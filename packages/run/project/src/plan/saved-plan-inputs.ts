@@ -7,7 +7,7 @@ import { describeValue } from "@landform/hcl";
 import { collectInputs } from "../inputs/collect-inputs.js";
 import type { Project } from "../project.js";
 import type { VariableOption } from "../variable-option.js";
-import type { ProjectPlan } from "./plan-origin.js";
+import type { ProjectPlan } from "./plan-metadata.js";
 
 /**
  * Read the variables for applying a saved plan: its own values, and the current values of ephemeral variables, which no
@@ -55,7 +55,7 @@ export function checkPlanInputs(
   plan: ProjectPlan,
   given: InputValues,
 ): WithDiagnostics<InputValues> {
-  const { inputs } = plan.origin;
+  const { inputs } = plan.metadata;
   if (given === inputs) return { value: given, diagnostics: [] };
   const diags = new DiagnosticList();
   const all = new Map<string, InputValue>(

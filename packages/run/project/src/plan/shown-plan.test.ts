@@ -12,7 +12,7 @@ const creation = change("create", absent, object("new"));
 
 function planOf(members) {
   const empty = { changes: [], drift: [], deferred: [], outputChanges: [], targets: [], excludes: [] };
-  return { mode: "normal", origin: {}, ...empty, ...members };
+  return { mode: "normal", metadata: {}, ...empty, ...members };
 }
 
 function projectOf({ mode = "1", mayHold = true, takesSecret = false, isLost = false, hasSecretInput = true } = {}) {
@@ -30,7 +30,7 @@ it.each([
   { title: "a root that follows no secrets", project: { env: { LANDFORM_READ_ONLY: "1" } }, isPublished: true },
   { title: "a root without marks", project: { ...projectOf(), otherStates: {} }, isPublished: true },
   { title: "a record that cannot be used", project: projectOf({ mode: "0", isLost: true }), want: "cannot be read" },
-  { title: "a test", project: projectOf(), origin: undefined },
+  { title: "a test", project: projectOf(), metadata: undefined },
   { title: "a terminal outside the mode", project: projectOf({ mode: "0", takesSecret: true }) },
   { title: "an unused secret outside the mode", project: projectOf({ mode: "0" }), isPublished: true },
   {
@@ -92,15 +92,15 @@ it.each([
 });
 
 it.each([
-  { title: "shown with a complete record", origin: { marks: "record" }, marks: {}, want: false },
-  { title: "hidden without a record", origin: {}, marks: {}, want: true },
-  { title: "hidden if nothing reads the record", origin: { marks: "record" }, want: true },
-  { title: "hidden if the record is outdated", origin: { marks: "record" }, marks: { doubts: {} }, want: true },
-])("a removed output of a root with a secret is $title", ({ origin, marks, want }) => {
+  { title: "shown with a complete record", metadata: { marks: "record" }, marks: {}, want: false },
+  { title: "hidden without a record", metadata: {}, marks: {}, want: true },
+  { title: "hidden if nothing reads the record", metadata: { marks: "record" }, want: true },
+  { title: "hidden if the record is outdated", metadata: { marks: "record" }, marks: { doubts: {} }, want: true },
+])("a removed output of a root with a secret is $title", ({ metadata, marks, want }) => {
   const output = { name: "a", action: "delete", before: stringValue("old"), sensitive: false };
   const otherStates = { secrets: () => ({}), marks: marks && { doubtsAbout: () => marks.doubts } };
-  const { plan } = shownPlan(planOf({ origin, outputChanges: [output] }), { env: {}, otherStates });
-  expect(plan.outputChanges[0].origins !== undefined).toBe(want);
+  const { plan } = shownPlan(planOf({ metadata, outputChanges: [output] }), { env: {}, otherStates });
+  expect(plan.outputChanges[0].secretLabels !== undefined).toBe(want);
 });
 
 it("the document of a root that can read no secret has no old values to refuse", () => {

@@ -11,8 +11,8 @@ import { concealRemovedOutputs } from "./removed-outputs.js";
 
 export type ViewedProject = MarkedProject & Partial<Pick<Project, "env" | "root">>;
 
-/** The plan of a test has no `origin`: its state has never been stored, so it has lost no marks. */
-type ViewedPlan = Plan & { readonly origin?: SavedMarks };
+/** The plan of a test has no `metadata`: its state has never been stored, so it has lost no marks. */
+type ViewedPlan = Plan & { readonly metadata?: SavedMarks };
 
 export interface ShownPlan {
   /** For display only. It must never be saved or applied. */
@@ -24,7 +24,7 @@ export interface ShownPlan {
 /** What every view shows of `plan`. Comments and pages are published, so they hide old values outside read-only mode too. */
 export function shownPlan(given: ViewedPlan, project: ViewedProject, { isPublished = false } = {}): ShownPlan {
   const doubts = doubtsAbout(given, project);
-  const isRecorded = doubts === undefined && given.origin?.marks !== undefined && marksOf(project) !== undefined;
+  const isRecorded = doubts === undefined && given.metadata?.marks !== undefined && marksOf(project) !== undefined;
   if (isRecorded) return { plan: given };
   const plan = concealRemovedOutputs(given, project);
   if (doubts === undefined) return { plan };
@@ -57,8 +57,8 @@ const publishedNote =
 const lostNote =
   "Old values are hidden, because the record of which ones come from secrets cannot be read. Use credentials that may read it. If it is damaged, the next apply replaces it.";
 
-function doubtsAbout({ origin }: ViewedPlan, project: ViewedProject): Doubts | undefined {
-  return origin && marksOf(project)?.doubtsAbout(origin);
+function doubtsAbout({ metadata }: ViewedPlan, project: ViewedProject): Doubts | undefined {
+  return metadata && marksOf(project)?.doubtsAbout(metadata);
 }
 
 function showsOldValues(plan: Plan): boolean {

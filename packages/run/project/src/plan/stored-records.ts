@@ -2,7 +2,7 @@ import { formatAbsResource, formatAbsResourceInstance, parseAbsResourceInstance 
 import type { ModuleNode } from "@landform/config";
 import { isUnconfirmed, listRecords, replaceRecords, type State, withUnknownCreates } from "@landform/state";
 import type { StateSession } from "../state/state-session.js";
-import type { ProjectPlan } from "./plan-origin.js";
+import type { ProjectPlan } from "./plan-metadata.js";
 import { possibleAddresses } from "./repeated-creates.js";
 
 /**

@@ -11,7 +11,7 @@ import { announceRun, logBuilds, pruneBuilds, readUnloggedRun } from "./build-lo
 import { contentOf, stampsOf } from "./built-file.js";
 import { deletesWriter, type Writer, writersRunBy } from "./file-writers.js";
 import { keepCopy } from "./kept-builds.js";
-import type { ProjectPlan } from "./plan-origin.js";
+import type { ProjectPlan } from "./plan-metadata.js";
 import { findSwaps, swapBuilds } from "./put-back-builds.js";
 import { lostBuildError, ownBuilds, type SharedFolder, writersOf } from "./shared-builds.js";
 
@@ -72,7 +72,7 @@ export async function planInUsualFolder(
 /** `apply` is not called if a build of the environment is lost. */
 export function applyInUsualFolder<T>(run: UsualRun, plan: ProjectPlan, apply: Operation<T>): Promise<Result<T>> {
   const { folder } = run;
-  const { builtFiles: planned = {} } = plan.origin;
+  const { builtFiles: planned = {} } = plan.metadata;
   const writers = writersRunBy(plan, folder.writers);
   const isWriting = writers.length > 0 || (Object.keys(planned).length > 0 && deletesWriter(plan));
   return holdingFolder(run, { isApply: true, isWriting, planned }, async (placed, held) => {

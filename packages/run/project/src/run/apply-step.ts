@@ -4,7 +4,7 @@ import type { InputValues } from "@landform/engine";
 import { holdsSecret } from "../marks/holds-secret.js";
 import { keepMarks } from "../marks/keep-marks.js";
 import { type AppliedState, marksOf } from "../other-states.js";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import { saveRefreshed } from "../run-operation.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyApproved, type CountedApply } from "./apply-approved.js";
@@ -46,7 +46,7 @@ export async function saveMarks(
   const { stored } = session.manager;
   if (stored === undefined || abandon?.aborted) return;
   if (marksOf(project) === undefined && !holdsSecret(outcome.state, outcome.plan.changes)) return;
-  const { lineage, serial } = outcome.plan.origin;
+  const { lineage, serial } = outcome.plan.metadata;
   const marks = await keepMarks(project, { lineage, serial });
   const warnings = await session.marks.save(marks.afterApply({ ...outcome, root: project.root, stored }));
   if (warnings.length > 0) hooks.report(warnings, "apply");
@@ -72,6 +72,6 @@ export function withResolvedVariables(
   for (const [name, value] of resolved) inputs.set(name, { value, source: "plan" });
   // A plan does not store ephemeral variables.
   const stored = new Map([...plan.variables].map(([name, value]) => [name, resolved.get(name) ?? value]));
-  const origin = { ...plan.origin, inputs };
-  return { plan: { ...plan, variables: stored, hadUnknownVariables: true, origin }, variables: inputs };
+  const metadata = { ...plan.metadata, inputs };
+  return { plan: { ...plan, variables: stored, hadUnknownVariables: true, metadata }, variables: inputs };
 }

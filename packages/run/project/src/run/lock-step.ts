@@ -1,6 +1,6 @@
 import { hasErrors } from "@landform/diagnostics";
 import { stateOptionsFor } from "../operations/state-access.js";
-import { stateMismatches } from "../plan/plan-origin.js";
+import { stateMismatches } from "../plan/plan-metadata.js";
 import { StateSession } from "../state/state-session.js";
 import type { PlanRequest, RunHooks, RunResult } from "./plan-request.js";
 
@@ -38,7 +38,7 @@ function openState(request: PlanRequest): ReturnType<typeof StateSession.open> {
   project.log.info?.(`backend/local: starting ${operation} operation`);
   return StateSession.open(project, {
     ...stateOptionsFor(`OperationType${operation}`, { ...state, signal }),
-    intent: isOnlyShown ? undefined : { command, planned: earlierPlan?.origin },
+    intent: isOnlyShown ? undefined : { command, planned: earlierPlan?.metadata },
     ...(state.journal === false && { journal: false }),
   });
 }

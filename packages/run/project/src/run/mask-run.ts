@@ -7,7 +7,7 @@ import { isReadOnlyMode } from "@landform/system";
 import { remoteStatesIn, unreadStates } from "../plan/find-received-secrets.js";
 import { hideKeysInDiagnostic, hideKeysInEvent } from "../plan/hidden-keys.js";
 import { knownAddresses } from "../plan/known-addresses.js";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 import type { PlanRequest, RunHooks } from "./plan-request.js";
 

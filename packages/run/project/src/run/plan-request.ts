@@ -3,7 +3,7 @@ import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { ApplyStanding, EngineEvent, InputValues, OperationContext, Timings } from "@landform/engine";
 import type { State } from "@landform/state";
 import type { StateAccess } from "../operations/state-access.js";
-import type { ProjectPlan, StateVersion } from "../plan/plan-origin.js";
+import type { ProjectPlan, StateVersion } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 import type { RequestOptions } from "../request-options.js";
 import type { AppliedCounts } from "./apply-counts.js";

@@ -2,7 +2,7 @@ import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diag
 import { operationCanceled, unlessAborted } from "../cancellation.js";
 import { writeGeneratedConfig } from "../plan/generated-config.js";
 import { writeProjectPlan } from "../plan/plan-files.js";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import { planProject } from "../run-operation.js";
 import type { StateSession } from "../state/state-session.js";
 import { withStrayErrors } from "../stray-errors.js";

@@ -1,5 +1,5 @@
 import { type Diagnostic, hasErrors, messageOf, type WithDiagnostics } from "@landform/diagnostics";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 
 /** `true` approves and `false` declines. A list of findings approves unless it has an error. */

@@ -44,7 +44,7 @@ export async function runInRounds(first: PlanRequest, hooks: RoundHooks): Promis
 }
 
 function continues(result: RunResult): boolean {
-  return result.kind === "applied" && result.plan.origin.isRound === true;
+  return result.kind === "applied" && result.plan.metadata.isRound === true;
 }
 
 function nextRequest(request: PlanRequest, { plan }: AppliedRun): PlanRequest {

@@ -2,7 +2,7 @@ import { hasErrors } from "@landform/diagnostics";
 import { concealSecrets } from "@landform/plan";
 import { operationCanceled } from "../cancellation.js";
 import { findUnreadSecrets } from "../plan/find-received-secrets.js";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import { missingPolicies } from "../plan/policy-checks.js";
 import { incompleteProgramErrors } from "../programs/incomplete-programs.js";
 import { refreshDropped } from "../state/keep-before-refresh.js";
@@ -46,7 +46,7 @@ export function runPlan(request: PlanRequest, given: RunHooks): Promise<RunResul
 
 /** A single root gets another round only if it was planned with rounds. `-all` decides that itself, and uses `resume`. */
 function markLastRound(plan: ProjectPlan): ProjectPlan {
-  return plan.deferred.length > 0 && plan.origin.isRound !== true ? { ...plan, isLastRound: true } : plan;
+  return plan.deferred.length > 0 && plan.metadata.isRound !== true ? { ...plan, isLastRound: true } : plan;
 }
 
 /** Check a plan against the policies, then save and show it. */
@@ -74,8 +74,14 @@ async function checkPlan(request: PlanRequest, hooks: RunHooks, planned: Planned
 
 function pause(request: PlanRequest, planned: ProjectPlan, generatedTo: string | undefined): PausedRun {
   const resume: PausedRun["resume"] = (settings, given, resolved = new Map(), version?) => {
-    const origin = { ...planned.origin, recovery: undefined, state: undefined, fingerprints: undefined, ...version };
-    const plan = version ? { ...planned, origin } : planned;
+    const metadata = {
+      ...planned.metadata,
+      recovery: undefined,
+      state: undefined,
+      fingerprints: undefined,
+      ...version,
+    };
+    const plan = version ? { ...planned, metadata } : planned;
     const resumed: PlanRequest = { ...request, ...settings, goal: "apply", earlierPlan: plan };
     const hooks = maskedHooks(given, resumed);
     const known = withResolvedVariables(resumed, plan, resolved);

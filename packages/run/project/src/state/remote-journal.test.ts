@@ -11,7 +11,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
 import { MemoryStateServer } from "../../../../../tests/support/memory-state-server.js";
 import { openProject } from "../open-project.js";
-import { stateMismatches } from "../plan/plan-origin.js";
+import { stateMismatches } from "../plan/plan-metadata.js";
 import { applyPlan, planProject } from "../run-operation.js";
 import { BatchWriter } from "./batch-writer.js";
 import { adoptPending, discardPending, findPending } from "./resolve-pending.js";

@@ -8,7 +8,7 @@ import { describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
 import { initProject } from "../init/init-project.js";
 import { openProject } from "../open-project.js";
-import { stateMismatches } from "../plan/plan-origin.js";
+import { stateMismatches } from "../plan/plan-metadata.js";
 import { withBackend } from "../project.js";
 import { applyPlan, importIntoState, planProject } from "../run-operation.js";
 import { JournalWriter } from "./journal-text.js";

@@ -12,7 +12,7 @@ import { declinesRecovery } from "./recovery-settings.js";
 export interface WriteIntent {
   /** Without arguments, which may hold secrets. */
   readonly command: string;
-  /** The origin of a plan that was made earlier. Its checkout counts, even if it has none. */
+  /** The metadata of a plan that was made earlier. Its checkout counts, even if it has none. */
   readonly planned?: { readonly checkout?: Checkout | undefined } | undefined;
 }
 

@@ -22,20 +22,20 @@ export function concealSecretOutputs(outputs: Outputs, secrets: readonly string[
   return concealOutputs(outputs, (_, { value }) => (pathsIn(value).length > 0 ? givenSecret : undefined));
 }
 
-/** Conceal each visible output for which `originOf` names a secret. */
+/** Conceal each visible output for which `labelOf` names a secret. */
 export function concealOutputs(
   outputs: Outputs,
-  originOf: (name: string, output: OutputState) => string | undefined,
+  labelOf: (name: string, output: OutputState) => string | undefined,
 ): Outputs {
   return new Map(
     Array.from(outputs, ([name, output]) => {
-      const origin = output.sensitive || output.concealed ? undefined : originOf(name, output);
-      return [name, origin === undefined ? output : { ...output, concealed: true, origins: [origin] }];
+      const secretLabel = output.sensitive || output.concealed ? undefined : labelOf(name, output);
+      return [name, secretLabel === undefined ? output : { ...output, concealed: true, secretLabels: [secretLabel] }];
     }),
   );
 }
 
-/** The origins of the outputs that are hidden although they are not sensitive. */
-export function outputOrigins(outputs: Outputs): readonly string[] {
-  return [...outputs.values()].flatMap(({ sensitive, origins = [] }) => (sensitive ? [] : origins));
+/** The labels of the outputs that are hidden although they are not sensitive. */
+export function secretLabelsInOutputs(outputs: Outputs): readonly string[] {
+  return [...outputs.values()].flatMap(({ sensitive, secretLabels = [] }) => (sensitive ? [] : secretLabels));
 }

@@ -18,9 +18,9 @@ import {
   hideConcealed,
   hidingNote,
   type Plan,
-  planOrigins,
   type ResourceInstanceChange,
   type Rollout,
+  secretLabelsInPlan,
 } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
 import { shownPlan, type ViewedProject } from "../plan/shown-plan.js";
@@ -96,7 +96,7 @@ export function planText(
   const text = changes + (plan.rollouts ?? []).map((rollout) => rolloutText(rollout, style)).join("");
   if (beforeSummary === true) return text;
   const { maskMessage } = createSecretMasker(secrets);
-  const hiding = showSensitive ? undefined : hidingNote(planOrigins(plan));
+  const hiding = showSensitive ? undefined : hidingNote(secretLabelsInPlan(plan));
   const notes = [
     ...(hiding === undefined ? [] : [escapeLine(maskMessage(hiding))]),
     ...(note === undefined ? [] : [note]),

@@ -11,9 +11,9 @@ import {
   hidingNote,
   type OutputExplanation,
   type Plan,
-  planOrigins,
   rolloutNote,
   type SecretMasker,
+  secretLabelsInPlan,
   unreadNote,
 } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
@@ -88,7 +88,7 @@ function planNotes(plan: Plan): readonly string[] {
   notes.push(...(plan.rollouts ?? []).map(rolloutNote));
   const unread = unreadNote(plan);
   if (unread !== undefined) notes.push(unread);
-  const hiding = hidingNote(planOrigins(plan));
+  const hiding = hidingNote(secretLabelsInPlan(plan));
   if (hiding !== undefined) notes.push(hiding);
   return notes;
 }

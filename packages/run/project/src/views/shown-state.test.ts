@@ -5,8 +5,8 @@ import {
   lostRecord,
   outputsAfter,
   schemasForCopies,
+  secretLabelsInState,
   shownState,
-  stateOrigins,
 } from "./shown-state.js";
 import { projectOf, remoteState, safe, schemas, stateOf } from "./testdata/vault-fixture.mjs";
 
@@ -125,12 +125,12 @@ it.each([
   expect(hiddenIn(shownState(state, await projectOf(source, otherStates), schemas))).toEqual(want);
 });
 
-it("names the origins of what it hides", async () => {
+it("names the labels of what it hides", async () => {
   const source = `${givenSecret}variable "other" {}\n${output("var.other")}`;
   const state = stateOf([safe(withCopy)], { a: "x", plain: "x" });
-  expect(stateOrigins(state)).toEqual([]);
-  const origins = stateOrigins(shownState(state, await projectOf(source, received(["other"])), schemas));
-  expect(new Set(origins)).toEqual(new Set(["the secret in vault_safe.a.key", "var.other"]));
+  expect(secretLabelsInState(state)).toEqual([]);
+  const secretLabels = secretLabelsInState(shownState(state, await projectOf(source, received(["other"])), schemas));
+  expect(new Set(secretLabels)).toEqual(new Set(["the secret in vault_safe.a.key", "var.other"]));
 });
 
 it.each([
@@ -147,7 +147,7 @@ it("hides every value of a state whose record cannot be read", async () => {
   const state = stateOf([safe({ label: "x", url: "y", pin: null })], { a: "x" });
   const shown = shownState(state, await projectOf(output(1), otherStates), schemas);
   expect(hiddenIn(shown)).toEqual(["a.label", "a.url", "output.a"]);
-  expect(new Set(stateOrigins(shown))).toEqual(new Set([lostRecord]));
+  expect(new Set(secretLabelsInState(shown))).toEqual(new Set([lostRecord]));
 });
 
 describe("an output with the text that a provider has copied from a secret", () => {
@@ -158,14 +158,14 @@ describe("an output with the text that a provider has copied from a secret", () 
   const [literal, revealed] = [output('"x"'), output("nonsensitive(vault_safe.a.url)")];
 
   /** With `isMarked`, the record conceals the output. */
-  async function originOf({ source = "", secret = "hunter-22", value = `is ${secret}`, env = {}, marks, isMarked }) {
+  async function labelOf({ source = "", secret = "hunter-22", value = `is ${secret}`, env = {}, marks, isMarked }) {
     const state = stateOf([safe({ key: secret, url: secret, label: "ordinary-text" })], { a: value });
-    if (isMarked) state.outputs.set("a", { ...state.outputs.get("a"), concealed: true, origins: ["the record"] });
+    if (isMarked) state.outputs.set("a", { ...state.outputs.get("a"), concealed: true, secretLabels: ["the record"] });
     const record = { conceal: (stored) => stored, newlyMarked: () => () => false, ...marks };
     const project = await projectOf(givenSecret + source, { secrets: () => undefined, marks: record });
     return concealedOutputs(state, { ...project, env }, schemas)
       .get("a")
-      .origins?.join();
+      .secretLabels?.join();
   }
 
   it.each([
@@ -182,7 +182,7 @@ describe("an output with the text that a provider has copied from a secret", () 
     { title: "is shown if an outdated record lacks it", source: literal, marks: outdated },
     { title: "is shown if the code reveals it since that record", source: revealed, marks: outdated, isMarked: true },
   ])("$title", async ({ want, ...row }) => {
-    expect(await originOf(row)).toBe(want);
+    expect(await labelOf(row)).toBe(want);
   });
 
   it.each([
@@ -191,7 +191,7 @@ describe("an output with the text that a provider has copied from a secret", () 
     { title: "is shown in spite of an outdated one", source: literal, marks: outdated, isMarked: true },
     { title: "stays hidden by that if it is not declared", marks: outdated, isMarked: true, want: "the record" },
   ])("differs from one with another text, which $title", async ({ want, ...row }) => {
-    expect(await originOf({ ...row, value: "ordinary-text" })).toBe(want);
+    expect(await labelOf({ ...row, value: "ordinary-text" })).toBe(want);
   });
 });
 

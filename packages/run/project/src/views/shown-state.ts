@@ -1,7 +1,7 @@
 // A state stores only the marks of its release. These functions restore the others, for display.
 
 import { type ConcealedParts, concealedParts, secretArguments } from "@landform/analysis";
-import { applyPath, attributeStep, concealingMarks, originsOf, type PathMarks } from "@landform/cty";
+import { applyPath, attributeStep, concealingMarks, type PathMarks, secretLabelsOf } from "@landform/cty";
 import { concealStored, hiddenPaths, isPlainWord, type Plan, secretArgumentMarks, secretPaths } from "@landform/plan";
 import { hasSensitive, sensitiveNames } from "@landform/schema";
 import { decodeObject, isObjectError, type ResourceState, type State, type StoredObject } from "@landform/state";
@@ -47,7 +47,7 @@ export function concealedState(stored: State, project: ShownProject, schemas: Sc
   return { ...state, resources, outputs: concealIfRecordIsLost(outputsOf(state, project, schemas, parts), project) };
 }
 
-/** The origin of every stored value while the record of marks cannot be used. */
+/** The label of every stored value while the record of marks cannot be used. */
 export const lostRecord = "a state whose record of secrets cannot be read";
 
 /** For people only. Another root takes the outputs as they are, or the doubt would spread to all that it computes. */
@@ -61,12 +61,12 @@ function allAttributes({ attributesJson = "{}" }: StoredObject): readonly PathMa
     .map(([name]) => ({ path: [attributeStep(name)], marks: concealingMarks(lostRecord) }));
 }
 
-/** The origins of what a `shownState` hides, although Terraform and OpenTofu would show it. */
-export function stateOrigins({ resources, outputs }: State): readonly string[] {
+/** The labels of what a `shownState` hides, although Terraform and OpenTofu would show it. */
+export function secretLabelsInState({ resources, outputs }: State): readonly string[] {
   const concealed = [...resources.values()].flatMap(objectsOf).flatMap((object) => object.concealed ?? []);
   return [
-    ...concealed.flatMap(({ marks }) => originsOf(marks)),
-    ...[...outputs.values()].flatMap(({ origins = [] }) => origins),
+    ...concealed.flatMap(({ marks }) => secretLabelsOf(marks)),
+    ...[...outputs.values()].flatMap(({ secretLabels = [] }) => secretLabels),
   ];
 }
 
@@ -99,10 +99,10 @@ function outputsOf(
   let pathsIn: ReturnType<typeof secretPaths> | undefined;
   return concealOutputs(new Map([...state.outputs, ...outdated]), (name, { value }) => {
     const isDeclared = project.root.module.outputs.has(name);
-    const origin = isDeclared ? parts?.outputOrigin(name) : undefined;
+    const secretLabel = isDeclared ? parts?.outputLabel(name) : undefined;
     const mayBeEdited = searchesAll || outdated.has(name);
-    const isSearched = isDeclared ? mayBeEdited && reached?.outputOrigin(name) === undefined : !isRecorded;
-    if (origin !== undefined || !isSearched) return origin;
+    const isSearched = isDeclared ? mayBeEdited && reached?.outputLabel(name) === undefined : !isRecorded;
+    if (secretLabel !== undefined || !isSearched) return secretLabel;
     pathsIn ??= secretPaths(copiedTexts(state, schemas));
     return pathsIn(value).length > 0 ? "a secret in the state" : undefined;
   });
@@ -112,7 +112,9 @@ function outputsOf(
 function outdatedOutputs({ outputs }: State, project: ShownProject): State["outputs"] {
   if (marksOf(project)?.hasOutdatedRecord !== true) return new Map();
   const marked = [...outputs].filter(([name, { concealed }]) => concealed && project.root.module.outputs.has(name));
-  return new Map(marked.map(([name, { concealed: _concealed, origins: _origins, ...output }]) => [name, output]));
+  return new Map(
+    marked.map(([name, { concealed: _concealed, secretLabels: _secretLabels, ...output }]) => [name, output]),
+  );
 }
 
 /** The concealed texts of all objects, other than short ones and plain words, which occur by chance. */

@@ -8,7 +8,7 @@ import { concealOutputs } from "./output-lines.js";
 import type { ShownProject } from "./shown-state.js";
 import { mapObjects, mapValues, objectsOf, storedValue, stringsIn } from "./stored-objects.js";
 
-const origin = "the outputs of another state";
+const secretLabel = "the outputs of another state";
 
 /**
  * Conceal the texts of remote outputs in instance keys, and in the objects and outputs that the project does not
@@ -28,7 +28,7 @@ export function concealUndeclaredCopies(
   otherStates?.marks?.concealKeys(
     keysIn(state).filter((key) => !isPlainWord(key) && pathsIn(stringValue(key)).length > 0),
   );
-  const marks = concealingMarks(origin);
+  const marks = concealingMarks(secretLabel);
   const resources = mapValues(state.resources, (resource) => {
     if (readers.includes(resource) || isDeclared(resource, root)) return resource;
     return mapObjects(resource, (object) => {
@@ -38,7 +38,7 @@ export function concealUndeclaredCopies(
     });
   });
   const outputs = concealOutputs(state.outputs, (name, { value }) =>
-    !root.module.outputs.has(name) && pathsIn(value).length > 0 ? origin : undefined,
+    !root.module.outputs.has(name) && pathsIn(value).length > 0 ? secretLabel : undefined,
   );
   return { ...state, resources, outputs };
 }

@@ -10,7 +10,7 @@ import { currentWorkspace } from "../current-workspace.js";
 import { collectInputs } from "../inputs/collect-inputs.js";
 import { openProject } from "../open-project.js";
 import type { StateReads } from "../other-states.js";
-import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { ProjectPlan } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 import type { RequestOptions } from "../request-options.js";
 import type { PlanRequest, RunHooks } from "../run/plan-request.js";
@@ -43,7 +43,7 @@ export interface WatchOptions {
   readonly finishesLater?: boolean;
 }
 
-export interface WatchedPlan extends Pick<WatchRound, "originOf" | "unitFile" | "rootsDirectory" | "secrets"> {
+export interface WatchedPlan extends Pick<WatchRound, "originalOf" | "unitFile" | "rootsDirectory" | "secrets"> {
   /** The variables and variable files that the plan was given, in rising precedence. */
   readonly variables: readonly VariableOption[];
   /** Undefined if the root could not be made ready. */
@@ -172,8 +172,8 @@ export class PlanWatch {
     // A draft need not make all requests either, and the files on disk will be planned again.
     await this.#providers?.endPlan(result.plan === undefined || unsaved.size > 0);
     const readAt = this.#providers?.since ?? new Date();
-    const { originOf, unitFile, rootsDirectory, secrets, project: { variables = [] } = {} } = round;
-    const setting = { originOf, unitFile, rootsDirectory, secrets, variables };
+    const { originalOf, unitFile, rootsDirectory, secrets, project: { variables = [] } = {} } = round;
+    const setting = { originalOf, unitFile, rootsDirectory, secrets, variables };
     return { ...result, ...setting, sources: withOwn(result.sources), diagnostics: diags.items, readAt };
   }
 

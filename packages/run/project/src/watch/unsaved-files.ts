@@ -11,7 +11,7 @@ export const nothingUnsaved: UnsavedFiles = new Map();
 /** Finds the unsaved content of a file by any of its names: its own, that of a link to it, or that of a copy. */
 export class UnsavedContents {
   /** The paths that a path in a working copy may be a copy of, in falling precedence. */
-  originsOf: (copy: string) => readonly string[] = () => [];
+  originalsOf: (copy: string) => readonly string[] = () => [];
   readonly #files: UnsavedFiles;
 
   constructor(files: UnsavedFiles) {
@@ -25,13 +25,13 @@ export class UnsavedContents {
   get(file: string): Uint8Array | undefined {
     if (this.#files.size === 0) return undefined;
     const own = path.resolve(file);
-    const origin = this.originsOf(own).find((each) => this.#files.has(each) || realPath(each) !== undefined) ?? own;
-    return this.#files.get(own) ?? this.#files.get(origin) ?? this.#files.get(realPath(origin) ?? origin);
+    const original = this.originalsOf(own).find((each) => this.#files.has(each) || realPath(each) !== undefined) ?? own;
+    return this.#files.get(own) ?? this.#files.get(original) ?? this.#files.get(realPath(original) ?? original);
   }
 
   /** The names of the unsaved files in a directory. */
   namesIn(directory: string): readonly string[] {
-    const places = [path.resolve(directory), ...this.originsOf(path.resolve(directory))];
+    const places = [path.resolve(directory), ...this.originalsOf(path.resolve(directory))];
     return [...this.#files.keys()].flatMap((file) => (places.includes(path.dirname(file)) ? path.basename(file) : []));
   }
 }

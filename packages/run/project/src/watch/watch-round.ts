@@ -36,7 +36,7 @@ export interface WatchRound {
   /** Completes the project once it is loaded. */
   readonly complete?: (project: Project) => Project;
   /** For a file or directory of a working copy, the one that it is a copy of. Other paths stay as they are. */
-  readonly originOf?: ((file: string) => string) | undefined;
+  readonly originalOf?: ((file: string) => string) | undefined;
   /** Called after the plan, with its diagnostics. Returns further ones. */
   readonly finish?: ((diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>) | undefined;
 }

@@ -54,9 +54,9 @@ export class WatchedDisk {
   }
 
   /** Name the paths that a path in a working copy may be a copy of, in falling precedence. */
-  followCopies(originsOf: (copy: string) => readonly string[]): void {
-    this.watched.followCopies(originsOf);
-    this.unsaved.originsOf = originsOf;
+  followCopies(originalsOf: (copy: string) => readonly string[]): void {
+    this.watched.followCopies(originalsOf);
+    this.unsaved.originalsOf = originalsOf;
   }
 
   #fileAccess(mayWrite: boolean): FileAccess {

@@ -1,4 +1,4 @@
-import { originMark } from "@landform/typescript-loader";
+import { codeKindMark } from "@landform/typescript-loader";
 import { assume, factsOf } from "./facts.js";
 import { withCheckedAccess } from "./outer-code.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
@@ -123,7 +123,7 @@ export const functionTextProblem =
 
 /** The text of a program's function is that of its compiled form, which runs only here. */
 function withoutCode(text: string): string {
-  if (!text.includes(originMark("checked"))) return text;
+  if (!text.includes(codeKindMark("checked"))) return text;
   throw new Error(functionTextProblem);
 }
 

@@ -1,7 +1,7 @@
 // The operations of a program's own code. Each gives for a reference what it would give for the real value, or stops the
 // program. See docs/contributing/design/typescript.md.
 import { types } from "node:util";
-import type { Callable, Operations, Origin } from "@landform/typescript-loader";
+import type { Callable, CodeKind, Operations } from "@landform/typescript-loader";
 import { assumePresent } from "../api/facts.js";
 import * as api from "../api/index.js";
 import { checkedForm, descriptorOf, outerCode } from "../api/outer-code.js";
@@ -16,11 +16,11 @@ import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { noteConstructed, seekingProxy, withoutProxy } from "./function-identity.js";
 import { refuseFunctionText, refuseTextResult } from "./function-text.js";
+import { isChecked } from "./is-checked.js";
 import { jsonRules } from "./json-rules.js";
 import { languageRules } from "./language-rules.js";
 import { Members } from "./members.js";
 import { binary, coalesce, hasType, number, test, testNullish, text, typeOf } from "./operators.js";
-import { isChecked } from "./origins.js";
 import { callPackage } from "./package-calls.js";
 import { destructure } from "./patterns.js";
 import { beginTry } from "./printed-errors.js";
@@ -30,7 +30,7 @@ import { stringRules, textMethods } from "./string-rules.js";
 import { refuseSymbolic, refuseValue, remedyForMethod, toPrimitive } from "./symbolic.js";
 
 export interface GuardOptions {
-  originOf(callee: object): Origin;
+  codeKindOf(callee: object): CodeKind;
   /** Whether code that is not checked may read `object` at any time. */
   isSharedState(object: object): boolean;
   /** The checked form of a function that Node has loaded, if one can be made. */
@@ -64,7 +64,7 @@ export function createGuard(options: GuardOptions): Operations {
     return () =>
       callUnchecked({ callee, receiver, args: [], name: `the getter ${String(key)}`, isConstruction: false });
   });
-  const origins = new WeakMap<object, Rule>();
+  const rulesByCallee = new WeakMap<object, Rule>();
   const copyOf = (callee: Callable): Callable =>
     isChecked(callee) ? callee : (options.checkedCopy?.(callee) ?? callee);
   const packageRule: Rule = (call) => callPackage(call, copyOf, (value) => members.noteKeysIn(value));
@@ -81,8 +81,10 @@ export function createGuard(options: GuardOptions): Operations {
     if (/^(?:console\.\w+|process\.std(?:err|out)\.write)$/.test(name)) return (call) => invoke(call);
     if (/^process\.(?:on|once)$/.test(name)) return listenToProcess;
     const rule =
-      rules.get(callee) ?? origins.get(callee) ?? (options.originOf(callee) === "package" ? packageRule : unlisted);
-    origins.set(callee, rule);
+      rules.get(callee) ??
+      rulesByCallee.get(callee) ??
+      (options.codeKindOf(callee) === "package" ? packageRule : unlisted);
+    rulesByCallee.set(callee, rule);
     return rule;
   };
   const callUnchecked = (given: Call): unknown => {

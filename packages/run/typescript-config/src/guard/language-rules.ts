@@ -9,7 +9,7 @@ import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js
 import { checkedEntries, iterating } from "./collection-rules.js";
 import { strictlyEqual } from "./comparison.js";
 import { isOwnFunction } from "./function-text.js";
-import { isChecked } from "./origins.js";
+import { isChecked } from "./is-checked.js";
 import { always, functionName, membersOf, moving, type RuleTable, unlisted } from "./rule-table.js";
 import { refuseSymbolic } from "./symbolic.js";
 

@@ -9,7 +9,7 @@ import { expressionOf, notKnown, reference, step } from "../api/reference.js";
 import { noteMemberRead } from "../api/result-claims.js";
 import { assumeDistinct, assumeNoMatch } from "./assumptions.js";
 import { certainlyEqual } from "./comparison.js";
-import { isChecked } from "./origins.js";
+import { isChecked } from "./is-checked.js";
 import { isObject, outlineOf, refuseSymbolic, refuseValue, toPrimitive } from "./symbolic.js";
 import { beforeRead } from "./tentative.js";
 

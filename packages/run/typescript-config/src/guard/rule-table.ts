@@ -1,6 +1,6 @@
 import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
-import { isChecked } from "./origins.js";
+import { isChecked } from "./is-checked.js";
 import { mapLazily } from "./patterns.js";
 import { hasOwnConversion, isObject, refuseValue, remedyForMethod, toPrimitive } from "./symbolic.js";
 

@@ -3,7 +3,7 @@ import { checkedForm } from "../api/outer-code.js";
 import { templateParts } from "../api/placeholder.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
-import { isChecked } from "./origins.js";
+import { isChecked } from "./is-checked.js";
 import { beforeHook } from "./tentative.js";
 
 /** Stop the program, because it tried to do something with a reference or with a string that holds one. */

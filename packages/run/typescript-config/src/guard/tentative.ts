@@ -1,7 +1,7 @@
 // An expression without calls and assignments can still reach those of the program, in a getter, a conversion or a trap.
 import { types } from "node:util";
 import { checkedForm, descriptorOf } from "../api/outer-code.js";
-import { isChecked } from "./origins.js";
+import { isChecked } from "./is-checked.js";
 
 let isTentative = false;
 

@@ -20,7 +20,7 @@ import { callerIn, callingLines, isSameLine, passingLines } from "./callers.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
 import type {
-  BundleOrigin,
+  BundleSource,
   ComponentSource,
   Declaration,
   DeferredCall,
@@ -69,7 +69,7 @@ export class DeclarationCollector implements Collector {
   readonly #componentSources: ComponentSource[] = [];
   readonly #renames: (ComponentRename & { readonly place: ProgramLine })[] = [];
   readonly #movedComponents: MovedComponent[] = [];
-  readonly #bundles: BundleOrigin[] = [];
+  readonly #bundles: BundleSource[] = [];
   readonly #relativeNames = new Map<string, string>();
   readonly #endChecks: { readonly place: ProgramLine; readonly findProblem: () => string | undefined }[] = [];
   /** The name of the template whose function is running for the second time, which must leave no trace. */
@@ -128,7 +128,7 @@ export class DeclarationCollector implements Collector {
     this.#bundles.push({ entry: path.relative(this.directory, entry).replaceAll(path.sep, "/"), digests });
   }
 
-  #bundlesIn(body: Json): readonly BundleOrigin[] {
+  #bundlesIn(body: Json): readonly BundleSource[] {
     if (this.#bundles.length === 0) return [];
     const text = JSON.stringify(body);
     return this.#bundles.filter(({ digests }) => digests.some((digest) => text.includes(digest)));

@@ -4,7 +4,7 @@ import type { FunctionCopies, Loader } from "@landform/typescript-loader";
 import { refuseUncheckedCaller } from "../api/outer-code.js";
 import { findSymbolic, isPlainObject, isSymbolic } from "../api/real-values.js";
 import { isCallable } from "../guard/call.js";
-import { isChecked } from "../guard/origins.js";
+import { isChecked } from "../guard/is-checked.js";
 import { uncheckedCaller } from "./callers.js";
 import type { DeclarationCollector } from "./declaration-collector.js";
 

@@ -30,10 +30,10 @@ export interface Declaration extends ProgramLine {
   /** The variables that the program had read with `known` before. */
   readonly knownVariables?: readonly string[];
   /** The bundles of which `body` has a digest. */
-  readonly bundles?: readonly BundleOrigin[];
+  readonly bundles?: readonly BundleSource[];
 }
 
-export interface BundleOrigin {
+export interface BundleSource {
   /** Relative to the module's directory, with forward slashes. */
   readonly entry: string;
   /** The archive's name and hashes. */

@@ -93,8 +93,8 @@ class Run {
       preload: ["landform/config"],
       operations: (modules) =>
         (operations = createGuard({
-          originOf: (callee) =>
-            this.#copies?.originOf(callee) === "package" ? "package" : modules.packages.originOf(callee),
+          codeKindOf: (callee) =>
+            this.#copies?.codeKindOf(callee) === "package" ? "package" : modules.packages.codeKindOf(callee),
           isSharedState: (object) => modules.isSharedState(object),
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           checkedCopy: (callee) =>

@@ -6,14 +6,14 @@ import { messageForProgram, titleOf } from "./title.js";
 const [byAlice, ofCommit, triggered, plan] = ["A", "B", "C", "D"].map((letter) => `run-${letter.repeat(16)}`);
 const [state, upload] = [`sv-${"E".repeat(16)}`, `cv-${"F".repeat(16)}`];
 
-const origin = { workspace: { id: "ws-1", name: "network" }, createdAt: new Date("2027-01-02T03:04:05Z") };
+const base = { workspace: { id: "ws-1", name: "network" }, createdAt: new Date("2027-01-02T03:04:05Z") };
 const mentions: Mention[] = [
-  { ...origin, id: byAlice, kind: "run", runKind: "apply", person: "alice", commit: null },
-  { ...origin, id: ofCommit, kind: "run", runKind: "apply", person: null, commit: "abc1234def" },
-  { ...origin, id: triggered, kind: "run", runKind: "apply", person: null, commit: null },
-  { ...origin, id: plan, kind: "run", runKind: "speculative", person: "bob", commit: null },
-  { ...origin, id: state, kind: "state", person: "bob", serial: 4 },
-  { ...origin, id: upload, kind: "upload", person: "bob" },
+  { ...base, id: byAlice, kind: "run", runKind: "apply", person: "alice", commit: null },
+  { ...base, id: ofCommit, kind: "run", runKind: "apply", person: null, commit: "abc1234def" },
+  { ...base, id: triggered, kind: "run", runKind: "apply", person: null, commit: null },
+  { ...base, id: plan, kind: "run", runKind: "speculative", person: "bob", commit: null },
+  { ...base, id: state, kind: "state", person: "bob", serial: 4 },
+  { ...base, id: upload, kind: "upload", person: "bob" },
 ];
 const insider = { mentions: new Map(mentions.map((each) => [each.id, each])), mayName: () => true };
 const outsider = { mentions: new Map(), mayName: () => false };

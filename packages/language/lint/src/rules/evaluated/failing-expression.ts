@@ -50,10 +50,10 @@ export const failingExpression: Rule = {
  * for a file that leaves a required variable to another, and for `terraform.tfvars` where there are files to add to it.
  */
 function layerTest(runs: readonly Run[]): (run: Run) => boolean {
-  const inferred = runs.filter(({ environment }) => environment.origin === "variableFile");
+  const inferred = runs.filter(({ environment }) => environment.definedBy === "variableFile");
   const setByFiles = new Set(inferred.flatMap(({ environment }) => [...environment.values.keys()]));
-  return ({ environment: { origin, values }, module }) => {
-    if (origin !== "variableFile") return origin !== "unit" && inferred.length > 0;
+  return ({ environment: { definedBy, values }, module }) => {
+    if (definedBy !== "variableFile") return definedBy !== "unit" && inferred.length > 0;
     const required = [...module.root.module.variables.values()].filter((variable) => variable.default === undefined);
     return required.some(({ name }) => !values.has(name) && setByFiles.has(name));
   };

@@ -32,8 +32,8 @@ export const missingValue: Rule = {
 
 /** Whether a file declares the environment, and all that it sets is known. */
 function isFullyDeclared({ environment, module }: Run): boolean {
-  const { origin, maySetAnyVariable, mayHaveOtherFiles } = environment;
-  const isDeclared = origin === "unit" || origin === "rootsFile";
+  const { definedBy, maySetAnyVariable, mayHaveOtherFiles } = environment;
+  const isDeclared = definedBy === "unit" || definedBy === "rootsFile";
   return isDeclared && !maySetAnyVariable && !mayHaveOtherFiles && hasAllDeclarations(module);
 }
 

@@ -56,7 +56,7 @@ function* inInputs(values: ModuleValues, run: Run): Generator<readonly [string, 
     const isSecret = variable.sensitive || variable.ephemeral;
     const what = isSecret ? `the value at ${formatRange(written)}` : "this value";
     // One line of Terragrunt can give each unit another value.
-    const where = environment.origin === "unit" ? usingWords(run) : "";
+    const where = environment.definedBy === "unit" ? usingWords(run) : "";
     const detail = `var.${variable.name} rejects ${what}${where}. ${messageOf(rule, values)}`;
     // The snippet of the value would show the secret.
     const isAtValidation = isSecret && extraFileAt(rule.range.filename, environment) === undefined;

@@ -119,20 +119,20 @@ export class SearchRunner {
 
   async #run(search: Search): Promise<readonly PartialObject[]> {
     const { type, source, block } = search;
-    const origin = this.#commonFieldsOf(search);
+    const commonFields = this.#commonFieldsOf(search);
     const fail = (summary: string, detail: string): readonly never[] => {
       this.#diags.add({ severity: "error", summary, detail, ...(block && { subject: block.range }) });
       return [];
     };
-    if (origin === undefined)
+    if (commonFields === undefined)
       return fail("Invalid resource type", `The provider has no type "${type}". Correct the address of this block.`);
-    if (source === undefined) return this.#list(origin);
+    if (source === undefined) return this.#list(commonFields);
     this.#hasWorked = true;
     const name = "id" in source ? source.id : formatIdentity(source.identity);
-    const read = await readObject(origin.provider, type, source, this.#session.project.dialect);
-    if (read.kind === "read") return [{ ...origin, name, identity: read.identity, value: read.value, read }];
+    const read = await readObject(commonFields.provider, type, source, this.#session.project.dialect);
+    if (read.kind === "read") return [{ ...commonFields, name, identity: read.identity, value: read.value, read }];
     if (read.hasCrashed) {
-      this.unread.set({ ...origin, name, identity: undefined }, read.reason);
+      this.unread.set({ ...commonFields, name, identity: undefined }, read.reason);
       return [];
     }
     const subject = block ? `The ${type} of this block` : `${type}=${name}`;
@@ -140,9 +140,9 @@ export class SearchRunner {
   }
 
   async #list(
-    origin: Pick<PartialObject, "type" | "search" | "provider" | "schema">,
+    commonFields: Pick<PartialObject, "type" | "search" | "provider" | "schema">,
   ): Promise<readonly PartialObject[]> {
-    const { type, search, provider, schema } = origin;
+    const { type, search, provider, schema } = commonFields;
     // Only count objects that are skipped as content. Stored secrets are still read, so that copies of them can be
     // recognized.
     const onlyCounts = isLeftOutAsContent(search) && !hasSensitive(schema);
@@ -154,7 +154,7 @@ export class SearchRunner {
     for (const { severity, summary, detail } of diagnostics)
       if (severity === "warning") this.#diags.add({ severity, summary, detail });
     return listed.map(({ displayName, ...each }) => {
-      const partial = { ...each, ...origin, name: displayName || formatIdentity(each.identity) };
+      const partial = { ...each, ...commonFields, name: displayName || formatIdentity(each.identity) };
       return onlyCounts ? toFoundObject(partial, each.identity) : partial;
     });
   }
@@ -164,12 +164,13 @@ export class SearchRunner {
    * it has one.
    */
   async #readEach(search: Search, ids: readonly string[]): Promise<readonly PartialObject[]> {
-    const origin = ids.length === 0 ? undefined : this.#commonFieldsOf(search);
-    if (origin === undefined) return [];
+    const commonFields = ids.length === 0 ? undefined : this.#commonFieldsOf(search);
+    if (commonFields === undefined) return [];
     const partials = await this.#session.each(undefined, ids, async (id) => {
-      const read = await readObject(origin.provider, search.type, { id }, this.#session.project.dialect);
-      if (read.kind === "read") return [{ ...origin, name: id, identity: read.identity, value: read.value, read }];
-      if (read.kind === "failed") this.unread.set({ ...origin, name: id, identity: undefined }, read.reason);
+      const read = await readObject(commonFields.provider, search.type, { id }, this.#session.project.dialect);
+      if (read.kind === "read")
+        return [{ ...commonFields, name: id, identity: read.identity, value: read.value, read }];
+      if (read.kind === "failed") this.unread.set({ ...commonFields, name: id, identity: undefined }, read.reason);
       return [];
     });
     return partials.flat();

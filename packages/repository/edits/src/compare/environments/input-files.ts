@@ -80,7 +80,7 @@ export class InputFiles {
     const fitting = await this.variableFiles(root);
     const withoutFile = workspaces.filter((name) => !fitting.some(({ file }) => stemOf(file) === name));
     const inferred = environments
-      .filter(({ origin }) => origin === "variableFile")
+      .filter(({ definedBy }) => definedBy === "variableFile")
       .flatMap((each) => namedVariableFiles(each).slice(-1));
     const further = [...new Set([...inferred, ...untied])]
       .filter((file) => withoutFile.includes(stemOf(file)) && rootsOfFile(file, roots, true).includes(directory))
@@ -93,7 +93,7 @@ export class InputFiles {
     const { environments, variableFiles, rootsOfSettings, rootsOfUnreadable } = await this.#found();
     const { directory } = root.options;
     const tied = environments
-      .filter((each) => each.origin === "variableFile" && path.resolve(each.directory) === directory)
+      .filter((each) => each.definedBy === "variableFile" && path.resolve(each.directory) === directory)
       .map(namedVariableFiles)
       .flatMap((files) => files.slice(-1).map((file) => ({ file, common: files.slice(0, -1) })));
     const unreadable = filesOf(directory, rootsOfUnreadable).map((file) => ({ file, common: [], isUnreadable: true }));

@@ -22,7 +22,7 @@ export class OwnCode {
   readonly directory: string;
   readonly cache: ParsedFiles;
   readonly #project: Project;
-  readonly #originOf: WatchedPlan["originOf"];
+  readonly #originalOf: WatchedPlan["originalOf"];
   readonly #draft: Draft;
   readonly #ownership = new Map<string, Ownership>();
   readonly #sources = new Map<string, Uint8Array | undefined>();
@@ -31,7 +31,7 @@ export class OwnCode {
     this.directory = directoryOf(planned);
     this.cache = cache;
     this.#project = planned.project;
-    this.#originOf = planned.originOf;
+    this.#originalOf = planned.originalOf;
     this.#draft = draft;
   }
 
@@ -42,12 +42,12 @@ export class OwnCode {
   }
 
   /** The absolute path of a file. For one in a unit's working copy, the path of its source. */
-  origin(filename: string): string {
-    return path.resolve(this.#originOf?.(filename) ?? filename);
+  originalPath(filename: string): string {
+    return path.resolve(this.#originalOf?.(filename) ?? filename);
   }
 
   isLink(filename: string): boolean {
-    return lstatSync(this.origin(filename), { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    return lstatSync(this.originalPath(filename), { throwIfNoEntry: false })?.isSymbolicLink() === true;
   }
 
   textAt({ filename, start, end }: SourceRange): string {
@@ -60,7 +60,7 @@ export class OwnCode {
   }
 
   #read(filename: string): Uint8Array | undefined {
-    const file = realPath(this.origin(filename));
+    const file = realPath(this.originalPath(filename));
     try {
       return file !== undefined && statSync(file).isFile() ? this.#draft.source(file) : undefined;
     } catch {
@@ -79,20 +79,21 @@ export class OwnCode {
     // A template can end in `.js` too, but is not among the files that the configuration is loaded from.
     const isLoaded = (): boolean => [...sources.keys()].some((each) => path.resolve(each) === path.resolve(filename));
     if (isScriptFile(filename) && isLoaded()) return { reason: "program" };
-    const origin = this.origin(filename);
-    const file = filename === "" ? undefined : realPath(origin);
+    const original = this.originalPath(filename);
+    const file = filename === "" ? undefined : realPath(original);
     if (file === undefined) return { reason: "generated" };
     // Check only the path below the root, because the root itself may be inside `.terraform` or `node_modules`.
-    const steps = [origin, file].flatMap((each) => path.relative(this.origin(directory), each).split(path.sep));
-    const isInCopy = this.origin(directory) !== path.resolve(directory) && isWithin(origin, path.resolve(directory));
-    const isInstalled = isWithin(origin, path.resolve(path.dirname(dataDirectory.modulesManifest)));
+    const steps = [original, file].flatMap((each) => path.relative(this.originalPath(directory), each).split(path.sep));
+    const isInCopy =
+      this.originalPath(directory) !== path.resolve(directory) && isWithin(original, path.resolve(directory));
+    const isInstalled = isWithin(original, path.resolve(path.dirname(dataDirectory.modulesManifest)));
     if (isInCopy || isInstalled || steps.some((step) => downloadDirectories.includes(step)))
       return { reason: "downloaded" };
-    if (origin.split(path.sep).some((step) => generatedDirectories.includes(step))) return { reason: "generated" };
+    if (original.split(path.sep).some((step) => generatedDirectories.includes(step))) return { reason: "generated" };
     // A unit's `generate` block can overwrite a file of its source, and then editing the source has no effect.
     const read = sources.get(filename);
     const own = this.source(filename);
-    const isOverwritten = origin !== path.resolve(filename) && read && own && Buffer.compare(read, own) !== 0;
+    const isOverwritten = original !== path.resolve(filename) && read && own && Buffer.compare(read, own) !== 0;
     return isOverwritten ? { reason: "generated" } : { file };
   }
 }

@@ -45,7 +45,7 @@ export function findEditsForRootVariable(
 ): TraceResults {
   const { plan } = inputsOfRoot.planned;
   const { name, range } = variable;
-  if (plan.origin.inputs?.get(name)?.source === "caller")
+  if (plan.metadata.inputs?.get(name)?.source === "caller")
     return deadEnd("reference", range, "the output of another root");
   const isSet = plan.variableSources?.has(name) === true;
   const whereSet = isSet ? findEditsWhereVariableIsSet(inputsOfRoot, variable, patch, from) : [];

@@ -21,10 +21,10 @@ export interface BlockUse {
 
 /** Where the user can edit the block at `range`. Undefined in downloaded, generated, JSON and TypeScript files. */
 export function editableBlockAt(range: SourceRange, { root }: UpgradeSnapshot): BlockLocation | undefined {
-  const origin = root.originOf(range);
-  if (origin === undefined || origin.isGenerated) return undefined;
-  const file = origin.range.filename;
-  return [".tf", ".tofu"].includes(path.extname(file)) ? { file, header: origin.range } : undefined;
+  const original = root.originalOf(range);
+  if (original === undefined || original.isGenerated) return undefined;
+  const file = original.range.filename;
+  return [".tf", ".tofu"].includes(path.extname(file)) ? { file, header: original.range } : undefined;
 }
 
 export function blockUsesOf(place: BlockLocation, environment: PlannedEnvironment): readonly BlockUse[] {

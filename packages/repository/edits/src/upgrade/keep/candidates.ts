@@ -60,7 +60,7 @@ export function moduleDeclaring(
   { path, name }: UnsetVariable,
   { modules, initial }: PlannedEnvironment,
 ): UpgradedModule | undefined {
-  const isGiven = path.length === 0 && initial.plan.origin.inputs?.has(name) === true;
+  const isGiven = path.length === 0 && initial.plan.metadata.inputs?.has(name) === true;
   return isGiven ? undefined : modules.find((each) => each.path.join(".") === path.join("."));
 }
 

@@ -27,7 +27,7 @@ export function dependenciesOfSnapshot(snapshot: UpgradeSnapshot): readonly Depe
   const { project, root } = snapshot;
   const source = root.unit && sourceDependency(root.unit.source, project.dialect);
   const placeOf = (range: Dependency["constraints"][number]["range"]) => ({
-    download: root.originOf(range) ? undefined : "source",
+    download: root.originalOf(range) ? undefined : "source",
     file: range.filename,
     line: range.start.line,
   });
@@ -70,10 +70,10 @@ export function namedDependencies(
   return [...wanted.values()];
 }
 
-function acceptedNamesOf({ name, origin }: Dependency, { module }: ModuleNode): readonly string[] {
-  if (origin.kind !== "provider") return [name];
-  const { namespace, type } = origin.provider;
-  const address = formatProvider(origin.provider);
+function acceptedNamesOf({ name, fetchedFrom }: Dependency, { module }: ModuleNode): readonly string[] {
+  if (fetchedFrom.kind !== "provider") return [name];
+  const { namespace, type } = fetchedFrom.provider;
+  const address = formatProvider(fetchedFrom.provider);
   const local = [...module.providerLocalNames].flatMap(([own, each]) => (formatProvider(each) === address ? own : []));
   return [name, address, `${namespace}/${type}`, type, ...local];
 }

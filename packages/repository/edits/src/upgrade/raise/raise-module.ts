@@ -17,7 +17,7 @@ const usualStyle = "~> 0.1";
 const plainRef = /^\w[\w./+@-]*$/;
 
 /** A root's module tree, with a lookup of where each call is written in the user's files. */
-export interface CallOrigins extends Pick<ReadyRoot, "originOf"> {
+export interface CallPlaces extends Pick<ReadyRoot, "originalOf"> {
   readonly root: ModuleNode;
 }
 
@@ -27,7 +27,7 @@ export interface CallOrigins extends Pick<ReadyRoot, "originOf"> {
 export function raiseModuleVersion(
   wanted: WantedUpgrade,
   releases: Releases,
-  calls: CallOrigins,
+  calls: CallPlaces,
   draft: Draft,
   diags: DiagnosticSink,
 ): RaisedEdits {
@@ -38,7 +38,7 @@ export function raiseModuleVersion(
     if (edit === undefined || releases.present === undefined || target === undefined) return raised;
     return { ...raised, edits: [edit, ...commentEdits(draft, edit, releases.present, target)] };
   };
-  if (dependency.origin.kind === "git") {
+  if (dependency.fetchedFrom.kind === "git") {
     const ref = newGitRef(wanted, target, releases, diags);
     if (ref === undefined) return nothingRaised;
     const replacement = { name: dependency.name, prefix: "ref=", from: dependency.present ?? "", to: ref };
@@ -105,12 +105,12 @@ function newGitRef(
 function replaceDependencyVersion(
   { kind, constraints }: Dependency,
   replacement: Replacement,
-  calls: CallOrigins,
+  calls: CallPlaces,
   draft: Draft,
 ): RaisedEdits {
   const range = constraints[0]?.range;
   if (range === undefined) return nothingRaised;
-  const written = kind === "source" ? range : (calls.originOf(range)?.range ?? range);
+  const written = kind === "source" ? range : (calls.originalOf(range)?.range ?? range);
   return replaceVersion(draft, written, replacement) ?? manualVersionRepair(written, replacement);
 }
 
@@ -122,16 +122,16 @@ function manualVersionRepair(range: SourceRange, { name, to }: Pick<Replacement,
 }
 
 /** Add a `version` argument to a call that has none, because `init` would keep the installed release. */
-function addVersion({ name, path }: Dependency, to: string, calls: CallOrigins, draft: Draft): RaisedEdits {
+function addVersion({ name, path }: Dependency, to: string, calls: CallPlaces, draft: Draft): RaisedEdits {
   const source = callAt(calls.root, path)?.sourceRange;
-  const origin = source && calls.originOf(source);
-  if (origin === undefined) return nothingRaised;
-  const { filename, start, end } = origin.range;
+  const original = source && calls.originalOf(source);
+  if (original === undefined) return nothingRaised;
+  const { filename, start, end } = original.range;
   const text = Buffer.from(draft.source(filename) ?? []).toString("latin1");
   const indentation = /^([ \t]*)source\b/.exec(text.slice(text.lastIndexOf("\n", start.byte) + 1))?.[1];
   const at = text.indexOf("\n", end.byte) + 1;
-  if (origin.isGenerated || indentation === undefined || at === 0)
-    return manualVersionRepair(origin.range, { name, to });
+  if (original.isGenerated || indentation === undefined || at === 0)
+    return manualVersionRepair(original.range, { name, to });
   const edit = { filename, start: at, end: at, text: `${indentation}version = "${to}"\n` };
   return { edits: [edit], listed: [{ name, file: filename, line: end.line + 1, from: undefined, to }], repairs: [] };
 }

@@ -43,9 +43,9 @@ export async function raiseProviders(
   const parts: RaisedEdits[] = [];
   const selections: Selection[] = [];
   for (const dependency of dependenciesOfSnapshot(snapshot)) {
-    const { origin, name } = dependency;
+    const { fetchedFrom, name } = dependency;
     const wanted = named.find((each) => each.dependency.name === name);
-    if (origin.kind !== "provider" || (wanted === undefined && !mayViolateConstraints(dependency))) continue;
+    if (fetchedFrom.kind !== "provider" || (wanted === undefined && !mayViolateConstraints(dependency))) continue;
     const releases = releasesOrReport(dependency, await finder.releasesOf(dependency, snapshot.project), diags);
     // Skip an embedded provider that the mirror does not have, and which therefore lists no releases.
     if (releases === undefined || (releases.all.length === 0 && wanted?.version === undefined)) continue;
@@ -59,7 +59,7 @@ export async function raiseProviders(
     else parts.push(...obstacles.map((each) => raiseOwnConstraint(dependency, choice, each, raising)));
     // Select a release only if the provider is named, locked or in conflict. Otherwise `init` chooses one.
     if (wanted || dependency.present !== undefined || obstacles.length > 0)
-      selections.push({ provider: origin.provider, version: choice.name });
+      selections.push({ provider: fetchedFrom.provider, version: choice.name });
   }
   return { ...mergeVersionEdits(parts), selections };
 }
@@ -137,7 +137,7 @@ function raiseOwnConstraint(
   { text, range }: Constraint,
   { snapshot, draft }: ProviderRaiseContext,
 ): RaisedEdits {
-  const written = snapshot.root.originOf(range)?.range;
+  const written = snapshot.root.originalOf(range)?.range;
   if (written === undefined) return nothingRaised;
   const to = raiseConstraint(text, version);
   const raised = replaceVersion(draft, written, { name, from: text, to });

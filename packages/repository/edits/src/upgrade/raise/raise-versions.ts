@@ -11,7 +11,7 @@ import type { Repair, UpgradedEnvironment, UpgradedRelease, VersionEdit } from "
 import { failedEnvironment, runSettingOf, type UpgradeScope, type UpgradeTarget } from "../upgrade-scope.js";
 import { withLockFiles } from "./lock-files.js";
 import { dependenciesOfSnapshot, releasesOrReport, type WantedUpgrade } from "./named-dependencies.js";
-import { type CallOrigins, raiseModuleVersion, wantedRelease } from "./raise-module.js";
+import { type CallPlaces, raiseModuleVersion, wantedRelease } from "./raise-module.js";
 import { raiseProviders } from "./raise-providers.js";
 import { mergeVersionEdits, nothingRaised, type RaisedEdits } from "./raised.js";
 
@@ -174,7 +174,7 @@ class VersionRaiser {
   async #addOpenedEnvironment(target: UpgradeTarget, current: UpgradeSnapshot, draft: Draft): Promise<void> {
     const { project, root } = current;
     const wanted = target.wanted?.(dependenciesOfSnapshot(current), project.root, this.#diags) ?? [];
-    const modules = await this.#raiseModules(wanted, project, { root: project.root, originOf: root.originOf });
+    const modules = await this.#raiseModules(wanted, project, { root: project.root, originalOf: root.originalOf });
     this.#environments.push({ target, wanted, current, after: current, draft, modules, selections: [] });
   }
 
@@ -184,7 +184,7 @@ class VersionRaiser {
   ): Promise<RaisedEdits> | RaisedEdits {
     if (project === undefined || wanted === undefined) return nothingRaised;
     const constraints = dependencies.flatMap((each) => each.constraints);
-    const originOf: CallOrigins["originOf"] = (range) => {
+    const originalOf: CallPlaces["originalOf"] = (range) => {
       const filename = constraints.find((each) => each.range === range)?.file;
       // `start` and `end` may be getters, which a spread would drop.
       const { start, end } = range;
@@ -192,14 +192,14 @@ class VersionRaiser {
     };
     return this.#raiseModules(wanted(dependencies, project.root, this.#diags), project, {
       root: project.root,
-      originOf,
+      originalOf,
     });
   }
 
   async #raiseModules(
     wanted: readonly WantedUpgrade[],
     project: UpgradeSnapshot["project"],
-    calls: CallOrigins,
+    calls: CallPlaces,
   ): Promise<RaisedEdits> {
     const { finder, snapshots } = this.#options;
     const modules = this.#hasStopped ? [] : wanted.filter(({ dependency }) => dependency.kind !== "provider");
@@ -211,9 +211,9 @@ class VersionRaiser {
       const releases = answer && !diags.hasErrors ? releasesOrReport(each.dependency, answer, diags) : undefined;
       if (releases === undefined) return [];
       const raised = raiseModuleVersion(each, releases, calls, this.#draft, diags);
-      const { kind, name, origin, present: from } = each.dependency;
+      const { kind, name, fetchedFrom, present: from } = each.dependency;
       const written = raised.listed[0]?.to;
-      const to = origin.kind === "git" ? written : written && wantedRelease(each, releases)?.name;
+      const to = fetchedFrom.kind === "git" ? written : written && wantedRelease(each, releases)?.name;
       if (to !== undefined) this.#releases.push({ kind, name, from, to, source: packageName(each.dependency) });
       return raised;
     });
@@ -242,7 +242,7 @@ class VersionRaiser {
       ...this.#options.changedFiles.filter((file) => current.reads(file)),
       ...wanted
         .flatMap(({ dependency }) => (dependency.kind === "provider" ? [] : dependency.constraints))
-        .map(({ range }) => current.root.originOf(range)?.range.filename ?? range.filename),
+        .map(({ range }) => current.root.originalOf(range)?.range.filename ?? range.filename),
     ]);
     return [...new Set([...this.#draft.files.keys(), ...files])];
   }
@@ -297,8 +297,8 @@ class VersionRaiser {
 }
 
 function selectsNamedProvider({ wanted, selections }: RaisedEnvironment): boolean {
-  const named = wanted.flatMap(({ dependency: { origin } }) =>
-    origin.kind === "provider" ? formatProvider(origin.provider) : [],
+  const named = wanted.flatMap(({ dependency: { fetchedFrom } }) =>
+    fetchedFrom.kind === "provider" ? formatProvider(fetchedFrom.provider) : [],
   );
   return selections.some(({ provider }) => named.includes(formatProvider(provider)));
 }

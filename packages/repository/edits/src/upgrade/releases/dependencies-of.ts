@@ -58,9 +58,9 @@ export function dependenciesOf(project: Project, options: DependencyOptions = {}
         const { constraint: text = "", constraints: allows = [], range } = versionConstraint ?? {};
         const constraints = range ? [{ text, allows, range, ...place(range) }] : [];
         const present = (child && versionOf(child)) ?? exactVersionOf(allows);
-        modules.push({ ...common, ...registryOrigin(source, project.dialect), present, constraints });
+        modules.push({ ...common, ...fromRegistry(source, project.dialect), present, constraints });
       }
-      const git = source?.kind === "remote" && gitOrigin(source.address, sourceRange, place(sourceRange));
+      const git = source?.kind === "remote" && fromGit(source.address, sourceRange, place(sourceRange));
       if (git) modules.push({ ...common, ...git });
       if (child) visit(child, source?.kind === "local" ? place : downloadedFileLocator(child));
     }
@@ -78,14 +78,14 @@ export function sourceDependency(
   if (wanted.kind === "local" || range === undefined) return undefined;
   const common = { kind: "source", name, path: [], subdirectory, isIndirect: false } as const;
   if (wanted.kind === "remote") {
-    const git = gitOrigin(wanted.address, range, locationOfRange(range));
+    const git = fromGit(wanted.address, range, locationOfRange(range));
     return git && { ...common, ...git };
   }
   const source = parseRegistrySource(wanted.address, dialect.registryHost);
   if (source.kind !== "registry" || wanted.version === undefined) return undefined;
   const allows = parseConstraints(wanted.version) ?? [];
   const constraints = [{ text: `version=${wanted.version}`, allows, range, ...locationOfRange(range) }];
-  return { ...common, ...registryOrigin(source, dialect), present: exactVersionOf(allows), constraints };
+  return { ...common, ...fromRegistry(source, dialect), present: exactVersionOf(allows), constraints };
 }
 
 function providersOf(
@@ -103,14 +103,14 @@ function providersOf(
       const name = formatProviderForDisplay(provider, dialect.registryHost);
       const locked = locks.get(formatProvider(provider))?.version;
       const present = locked ?? exactVersionOf(constraints.flatMap(({ allows = [] }) => allows));
-      const origin = { kind: "provider", provider } as const;
+      const fetchedFrom = { kind: "provider", provider } as const;
       return {
         kind: "provider",
         name,
         path: [],
         address: name,
         subdirectory: "",
-        origin,
+        fetchedFrom,
         present,
         constraints,
         isIndirect: false,
@@ -118,24 +118,24 @@ function providersOf(
     });
 }
 
-function registryOrigin(
+function fromRegistry(
   source: RegistryModuleSource,
   { registryHost }: Dialect,
-): Pick<Dependency, "address" | "origin"> {
-  return { address: formatModuleSource(source, registryHost), origin: { kind: "registry", source } };
+): Pick<Dependency, "address" | "fetchedFrom"> {
+  return { address: formatModuleSource(source, registryHost), fetchedFrom: { kind: "registry", source } };
 }
 
 /** The dependency members for a Git source with a `ref`. Undefined for any other source. */
-function gitOrigin(
+function fromGit(
   address: string,
   range: SourceRange,
   place: ConstraintLocation,
-): Pick<Dependency, "address" | "origin" | "present" | "constraints"> | undefined {
+): Pick<Dependency, "address" | "fetchedFrom" | "present" | "constraints"> | undefined {
   const ref = gitRefOf(address);
   if (!ref) return undefined;
   return {
     address: publicAddress(address).replace(/\?.*/, ""),
-    origin: { kind: "git", address },
+    fetchedFrom: { kind: "git", address },
     present: ref,
     constraints: [{ text: `ref=${ref}`, allows: undefined, range, ...place }],
   };

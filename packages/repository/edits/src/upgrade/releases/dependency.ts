@@ -15,7 +15,7 @@ export interface Dependency {
   readonly address: string;
   /** The module's directory inside its package. Empty for a top-level module or a provider. */
   readonly subdirectory: string;
-  readonly origin: Origin;
+  readonly fetchedFrom: FetchSource;
   /**
    * The version in use: the locked or installed one, or else the only one allowed. For Git it is the `ref`, which may
    * be a branch or commit. Undefined if `init` has not chosen one yet.
@@ -27,7 +27,7 @@ export interface Dependency {
 }
 
 /** Where a dependency's releases are listed. */
-type Origin =
+type FetchSource =
   | { readonly kind: "registry"; readonly source: RegistryModuleSource }
   /** `address` is the full package address, including its `ref` and any credentials. */
   | { readonly kind: "git"; readonly address: string }

@@ -53,17 +53,17 @@ export class ReleaseFinder {
     this.#launchDirectory = options.launchDirectory;
   }
 
-  async releasesOf({ origin, present, address }: Dependency, project: Root): Promise<Releases | ListingFailure> {
-    if (origin.kind === "git") {
-      const repository = withoutRef(origin.address);
+  async releasesOf({ fetchedFrom, present, address }: Dependency, project: Root): Promise<Releases | ListingFailure> {
+    if (fetchedFrom.kind === "git") {
+      const repository = withoutRef(fetchedFrom.address);
       const refs = await this.#refs.get(repository, () => listRemoteRefs(repository, project.env, this.#signal));
       return "message" in refs
         ? { place: address, reason: refs.message }
         : sortReleases(tagReleases(present ?? "", refs));
     }
-    const all = await (origin.kind === "registry"
-      ? this.#moduleReleases(origin.source, project)
-      : this.#providerReleases(origin.provider, project));
+    const all = await (fetchedFrom.kind === "registry"
+      ? this.#moduleReleases(fetchedFrom.source, project)
+      : this.#providerReleases(fetchedFrom.provider, project));
     return "reason" in all ? all : sortReleases({ all, present: parseRelease(present ?? "") });
   }
 

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { hasSource, packageName } from "./source-names.js";
 
-const git = (address, subdirectory = "") => ({ address, subdirectory, origin: { kind: "git", address } });
+const git = (address, subdirectory = "") => ({ address, subdirectory, fetchedFrom: { kind: "git", address } });
 const registry = {
   address: "acme/iam/aws//modules/role",
   subdirectory: "modules/role",
-  origin: {
+  fetchedFrom: {
     kind: "registry",
     source: { hostname: "example.com", namespace: "acme", name: "iam", targetSystem: "aws" },
   },

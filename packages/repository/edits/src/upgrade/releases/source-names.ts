@@ -4,8 +4,8 @@ import type { Dependency } from "./dependency.js";
 /**
  * The normalized name of a dependency's package, such as `acme/vpc/aws`, `github.com/acme/modules` or `hashicorp/aws`.
  */
-export function packageName({ address, origin }: Pick<Dependency, "address" | "origin">): string {
-  return origin.kind === "provider" ? address : splitSource(address).name;
+export function packageName({ address, fetchedFrom }: Pick<Dependency, "address" | "fetchedFrom">): string {
+  return fetchedFrom.kind === "provider" ? address : splitSource(address).name;
 }
 
 /**
@@ -13,13 +13,13 @@ export function packageName({ address, origin }: Pick<Dependency, "address" | "o
  * package.
  */
 export function hasSource(dependency: Dependency, text: string): boolean {
-  const { origin, subdirectory } = dependency;
+  const { fetchedFrom, subdirectory } = dependency;
   const wanted = splitSource(text);
   if (wanted.subdirectory !== undefined && wanted.subdirectory !== normalizeSubdirectory(subdirectory)) return false;
-  if (origin.kind === "provider") return `/${formatProvider(origin.provider)}`.endsWith(`/${wanted.name}`);
-  if (origin.kind === "git") return `/${packageName(dependency)}`.endsWith(`/${wanted.name}`);
+  if (fetchedFrom.kind === "provider") return `/${formatProvider(fetchedFrom.provider)}`.endsWith(`/${wanted.name}`);
+  if (fetchedFrom.kind === "git") return `/${packageName(dependency)}`.endsWith(`/${wanted.name}`);
   // Require at least two segments, because the last one alone, such as `aws`, would name a provider.
-  const { hostname, namespace, name, targetSystem } = origin.source;
+  const { hostname, namespace, name, targetSystem } = fetchedFrom.source;
   return wanted.name.includes("/") && `/${hostname}/${namespace}/${name}/${targetSystem}`.endsWith(`/${wanted.name}`);
 }
 

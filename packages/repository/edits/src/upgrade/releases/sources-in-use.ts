@@ -37,7 +37,7 @@ export function sourcesInUse(all: readonly Use[]): readonly SourceInUse[] {
   const uses = all
     .filter(
       ({ dependency, releases }) =>
-        !dependency.isIndirect && (releases.all.length > 0 || dependency.origin.kind === "git"),
+        !dependency.isIndirect && (releases.all.length > 0 || dependency.fetchedFrom.kind === "git"),
     )
     .map((use) => ({ ...use, versionStatus: versionStatusOf(use.dependency, use.releases) }));
   const byPackage = Map.groupBy(uses, ({ dependency }) => packageName(dependency));
@@ -45,7 +45,7 @@ export function sourcesInUse(all: readonly Use[]): readonly SourceInUse[] {
     const hasSeveralLines = new Set(ofPackage.flatMap(({ releases }) => releases.all.at(-1)?.name ?? [])).size > 1;
     const last = name.slice(name.lastIndexOf("/") + 1);
     const isShortened =
-      ofPackage[0]?.dependency.origin.kind === "git" &&
+      ofPackage[0]?.dependency.fetchedFrom.kind === "git" &&
       uses.every((use) => !hasSource(use.dependency, last) || ofPackage.includes(use));
     const groups = Map.groupBy(ofPackage, ({ dependency }) =>
       hasSeveralLines && dependency.subdirectory ? `//${dependency.subdirectory}` : "",

@@ -17,8 +17,9 @@ export async function listReleases(
   const earlier = new Map(dependenciesOfSnapshot(before).map((each) => [each.name, each]));
   const releases: UpgradedRelease[] = [];
   for (const dependency of dependenciesOfSnapshot(after)) {
-    const { kind, name, origin, isIndirect } = dependency;
-    const locked = origin.kind === "provider" ? locks?.get(formatProvider(origin.provider))?.version : undefined;
+    const { kind, name, fetchedFrom, isIndirect } = dependency;
+    const locked =
+      fetchedFrom.kind === "provider" ? locks?.get(formatProvider(fetchedFrom.provider))?.version : undefined;
     const to = locked ?? versionOf(dependency, after);
     const was = earlier.get(name);
     const from = modules.find((each) => each.name === name)?.installedVersion ?? (was && versionOf(was, before));
@@ -27,7 +28,7 @@ export async function listReleases(
     const isNamed = wanted.some((each) => each.dependency.name === name);
     if (to === undefined || isIndirect || !(isChanged || isNamed)) continue;
     const tagOf = async (ref: string | undefined): Promise<string | undefined> => {
-      if (origin.kind !== "git" || !commitId.test(ref ?? "")) return undefined;
+      if (fetchedFrom.kind !== "git" || !commitId.test(ref ?? "")) return undefined;
       const found = await finder.releasesOf({ ...dependency, present: ref }, after.project);
       return "reason" in found ? undefined : found.present?.name;
     };

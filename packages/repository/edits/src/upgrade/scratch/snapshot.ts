@@ -19,7 +19,7 @@ import { ScratchDirectory } from "../../files/scratch-directory.js";
 import { nodesOf } from "../../module-tree.js";
 import { type InstalledModules, installModules } from "./install-modules.js";
 import { installProviders, type Selection } from "./install-providers.js";
-import type { MissingSource, Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+import type { MissingSource, OriginalRange, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 export interface SnapshotOptions {
   readonly root: UpgradeRoot;
@@ -119,9 +119,9 @@ export class UpgradeSnapshot {
   /** The name under which to show a file: its path in the user's repository, or where `init` would install it. */
   shownName(file: string): string {
     const whole = path.resolve(this.#project.directory ?? ".", file);
-    const origin = this.#originOf(whole);
-    if (origin && !origin.isGenerated)
-      return withSlashes(path.relative(this.#options.directory, origin.range.filename));
+    const original = this.#originalOf(whole);
+    if (original && !original.isGenerated)
+      return withSlashes(path.relative(this.#options.directory, original.range.filename));
     const name = withSlashes(path.relative(this.root.usualDirectory, this.scratch.realPathOf(whole)));
     return this.root.unit ? `(source)/${name}` : name;
   }
@@ -140,8 +140,8 @@ export class UpgradeSnapshot {
     this.#directories ??= new Set([
       this.#options.root.directory,
       ...[...this.project.sources.keys()].flatMap((name) => {
-        const origin = this.#originOf(name);
-        return origin && !origin.isGenerated ? path.dirname(origin.range.filename) : [];
+        const original = this.#originalOf(name);
+        return original && !original.isGenerated ? path.dirname(original.range.filename) : [];
       }),
       ...nodesOf(this.project.root).map(({ module }) => this.scratch.realPathOf(module.directory)),
     ]);
@@ -155,18 +155,18 @@ export class UpgradeSnapshot {
    * The file that should get the `moved` blocks for a module call. Undefined if the calling module cannot be edited.
    */
   fileForMovedBlocks({ filename }: SourceRange): string | undefined {
-    const origin = this.#originOf(filename);
-    if (origin === undefined) return undefined;
-    if (origin.isGenerated) return this.root.movedFile;
-    const directory = path.dirname(this.root.unit ? origin.range.filename : this.scratch.realPathOf(filename));
+    const original = this.#originalOf(filename);
+    if (original === undefined) return undefined;
+    if (original.isGenerated) return this.root.movedFile;
+    const directory = path.dirname(this.root.unit ? original.range.filename : this.scratch.realPathOf(filename));
     if (directory === this.root.unit?.directory) return this.root.movedFile;
     const isHidden = this.project.sources.has(path.join(path.dirname(filename), "moved.tofu"));
     return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
   }
 
-  #originOf(file: string): Origin | undefined {
+  #originalOf(file: string): OriginalRange | undefined {
     const position = { line: 1, column: 1, byte: 0 };
-    return this.root.originOf({ filename: file, start: position, end: position });
+    return this.root.originalOf({ filename: file, start: position, end: position });
   }
 
   /** Install the root's providers with the releases in `selections`. Returns the locks, or undefined after errors. */

@@ -6,7 +6,7 @@ import { openScratchUnit, type RunnerOptions, type ScratchUnit } from "@landform
 import type { VariableOption } from "@landform/project";
 import { isWithin } from "@landform/system";
 import type { ScratchDirectory } from "../../files/scratch-directory.js";
-import type { MissingSource, Origin, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
+import type { MissingSource, OriginalRange, ReadyRoot, UpgradeRoot } from "./upgrade-root.js";
 
 /** The file for a unit's `moved` blocks. It is not `moved.tf`, which would replace the source's file of that name. */
 const movedFileName = "unit-moved.tf";
@@ -49,7 +49,7 @@ function toReadyRoot(ready: ScratchUnit, scratch: ScratchDirectory, variables: r
     hasOtherSource: ready.hasOtherRelease,
     lockFile: settings.copiesLockFile || existsSync(lockFile) ? lockFile : undefined,
     movedFile: path.join(unit.directory, movedFileName),
-    originOf: (range) => originInUnit(range, scratch.realPathOf(range.filename), ready),
+    originalOf: (range) => originalInUnit(range, scratch.realPathOf(range.filename), ready),
     copyOf(file) {
       if (isWithin(file, unit.directory)) return path.join(workingDirectory, path.relative(unit.directory, file));
       const isOfSource = source.kind === "local" && isWithin(file, source.directory);
@@ -58,9 +58,13 @@ function toReadyRoot(ready: ScratchUnit, scratch: ScratchDirectory, variables: r
   };
 }
 
-function originInUnit({ start, end }: SourceRange, file: string, { unit, settings }: ScratchUnit): Origin | undefined {
+function originalInUnit(
+  { start, end }: SourceRange,
+  file: string,
+  { unit, settings }: ScratchUnit,
+): OriginalRange | undefined {
   const { workingDirectory, copyDirectory, package: source } = unit.source;
-  const written = (filename: string): Origin => ({ range: { filename, start, end }, isGenerated: false });
+  const written = (filename: string): OriginalRange => ({ range: { filename, start, end }, isGenerated: false });
   if (!isWithin(file, copyDirectory)) return written(file);
   const name = path.relative(workingDirectory, file);
   const generated = settings.generated.findLast((each) => path.normalize(each.path) === name && !each.ifDisabled);

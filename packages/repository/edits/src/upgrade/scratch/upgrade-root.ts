@@ -50,7 +50,7 @@ export interface ReadyRoot {
   /** The file that gets the `moved` blocks for a unit's source. */
   readonly movedFile?: string;
   /** Maps a range in the project to where the user wrote it. Returns undefined for a downloaded file. */
-  readonly originOf: (range: SourceRange) => Origin | undefined;
+  readonly originalOf: (range: SourceRange) => OriginalRange | undefined;
   /**
    * Maps one of the user's files to the path at which the project reads it, such as its copy in a unit's working copy.
    */
@@ -67,7 +67,7 @@ export interface ReadyRoot {
   readonly finish?: (diagnostics: readonly Diagnostic[]) => Promise<readonly Diagnostic[]>;
 }
 
-export interface Origin {
+export interface OriginalRange {
   /** The range in the user's file, with an absolute file name. */
   readonly range: SourceRange;
   /** Whether the code is generated, in which case `range` is that of the `generate` block. */
@@ -90,7 +90,7 @@ export function upgradeRootForModule(given: ProjectOptions, secrets: readonly st
       },
       usualDirectory: directory,
       lockFile: path.join(directory, lockFileName),
-      originOf({ filename, start, end }) {
+      originalOf({ filename, start, end }) {
         const file = scratch.realPathOf(filename);
         if (isWithin(file, downloads)) return undefined;
         return { range: { filename: linkTarget(file, directory), start, end }, isGenerated: false };

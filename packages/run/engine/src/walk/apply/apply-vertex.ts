@@ -107,7 +107,7 @@ export function recordApplyEffect(effect: Effect, run: ApplyRun): void {
       break;
     }
     case "outputChange": {
-      const { name, after, concealed, origins = [] } = effect.change;
+      const { name, after, concealed, secretLabels = [] } = effect.change;
       const sensitive = effect.isSensitive;
       if (after.kind === "unknown" && run.plan.deferred.length > 0) break;
       if (after.kind === "null") run.working.removeOutput(name);
@@ -115,7 +115,7 @@ export function recordApplyEffect(effect: Effect, run: ApplyRun): void {
         run.working.setOutput(name, {
           value: unknownAsNull(after),
           sensitive,
-          ...(concealed && { concealed, origins }),
+          ...(concealed && { concealed, secretLabels }),
         });
       break;
     }

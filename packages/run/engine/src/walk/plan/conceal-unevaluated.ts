@@ -78,10 +78,11 @@ export function concealUnevaluated(
   const concealOutput = (output: OutputChange): OutputChange => {
     const { name, action, after, before } = output;
     if (output.concealed || output.sensitive || action === "no-op" || before.kind === "null") return output;
-    const origin = after.kind === "null" || !isWhollyKnown(after) ? parts?.outputOrigin(name) : undefined;
+    const secretLabel = after.kind === "null" || !isWhollyKnown(after) ? parts?.outputLabel(name) : undefined;
     const dropped = action === "update" && isNewlyMarked === undefined ? droppedBy(output) : undefined;
-    const origins = priorState.outputs.get(name)?.origins ?? (origin === undefined ? dropped : [origin]);
-    return origins === undefined ? output : { ...output, origins };
+    const secretLabels =
+      priorState.outputs.get(name)?.secretLabels ?? (secretLabel === undefined ? dropped : [secretLabel]);
+    return secretLabels === undefined ? output : { ...output, secretLabels };
   };
   return {
     changes: changes.map(concealChange),

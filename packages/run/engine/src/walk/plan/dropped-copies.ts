@@ -1,11 +1,11 @@
 // A state does not record where an output's value came from, and an edit can remove the reference that would tell.
 
-import { applyPath, concealedPaths, isWhollyKnown, originsOf, type Value } from "@landform/cty";
+import { applyPath, concealedPaths, isWhollyKnown, secretLabelsOf, type Value } from "@landform/cty";
 import { isPlainWord, type OutputChange, type ResourceInstanceChange, secretPaths, textsIn } from "@landform/plan";
 
 /** A concealed place of a stored object. */
 interface Copy {
-  readonly origins: readonly string[];
+  readonly secretLabels: readonly string[];
   readonly isIn: (value: Value) => boolean;
   /** What the plan puts in that place. */
   readonly next: Value | undefined;
@@ -14,7 +14,7 @@ interface Copy {
 const minTextLength = 8;
 
 /**
- * A function that gives the origins of a secret which is in an output's old value, and not in its new one. An output that
+ * A function that gives the labels of a secret which is in an output's old value, and not in its new one. An output that
  * goes on showing the secret was wrapped in `nonsensitive()`, so it has none.
  */
 export function droppedCopies(
@@ -24,7 +24,7 @@ export function droppedCopies(
   return ({ before, after }) => {
     copies ??= changes.flatMap(copiesIn);
     const held = copies.filter(({ isIn }) => isIn(before));
-    return held.some((copy) => mayRemain(copy, after)) ? undefined : held[0]?.origins;
+    return held.some((copy) => mayRemain(copy, after)) ? undefined : held[0]?.secretLabels;
   };
 }
 
@@ -33,7 +33,7 @@ function copiesIn({ change: { before, after } }: ResourceInstanceChange): readon
     const [old, next] = [applyPath(before, path), applyPath(after, path)];
     if (old.kind !== "known") return [];
     const isValue = next.kind === "known" || next.kind === "unknown";
-    return { origins: originsOf(marks), isIn: searchFor(old), next: isValue ? next : undefined };
+    return { secretLabels: secretLabelsOf(marks), isIn: searchFor(old), next: isValue ? next : undefined };
   });
 }
 

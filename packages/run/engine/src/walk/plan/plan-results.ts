@@ -106,10 +106,10 @@ export class PlanResults {
   /** What is known of an output already holds for the state as it is now. */
   addOutputChange(change: OutputChange): void {
     this.outputChanges.push(change);
-    const { name, after, sensitive, concealed, origins = [] } = change;
+    const { name, after, sensitive, concealed, secretLabels = [] } = change;
     if (after.kind === "null") this.refreshed.removeOutput(name);
     else if (isWhollyKnown(after))
-      this.refreshed.setOutput(name, { value: after, sensitive, ...(concealed && { concealed, origins }) });
+      this.refreshed.setOutput(name, { value: after, sensitive, ...(concealed && { concealed, secretLabels }) });
   }
 
   /** The changes of the current objects of a resource, by instance key. */

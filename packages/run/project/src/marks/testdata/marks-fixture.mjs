@@ -20,7 +20,7 @@ export function changeOf(action, text, { from = text, concealed } = {}) {
 export function planOf(members = {}) {
   const lists = { changes: [], drift: [], targets: [], excludes: [], deferred: [] };
   const states = { previousRunState: stateWith({}), priorState: stateWith({}) };
-  return { mode: "normal", origin: { lineage: "l", serial: 1 }, ...lists, ...states, ...members };
+  return { mode: "normal", metadata: { lineage: "l", serial: 1 }, ...lists, ...states, ...members };
 }
 
 /** `outputs` are the secret ones that `reader` has read, and `inputs` the variables that take a secret. */

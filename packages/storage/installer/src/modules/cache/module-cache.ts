@@ -33,7 +33,7 @@ interface CacheOptions extends RevisionOptions {
 
 /** Where a registry said that a release is. */
 export interface ReleaseRecord {
-  /** See `originOf`. */
+  /** See `repositoryDigestOf`. */
   readonly origin: string;
   readonly subdirectory: string;
 }
@@ -65,7 +65,7 @@ export class ModuleCache {
     const record =
       hash === undefined
         ? await this.#findCurrent(remote, commit, to)
-        : await this.#findLocked(originOf(address), { hash, commit }, to);
+        : await this.#findLocked(repositoryDigestOf(address), { hash, commit }, to);
     return this.#logMiss(loggedName(address), await this.#copy(record, to, hash));
   }
 
@@ -86,9 +86,9 @@ export class ModuleCache {
       const links = pinned?.links ?? (await linksOfArchive(directory));
       await this.#folder.addPackage(found);
       const record: PackageRecord = { digest: found.digest, links: [...links], checkout, etag };
-      const names = [byHash(originOf(address), packageHash(found.files, links)), byAddress(address)];
+      const names = [byHash(repositoryDigestOf(address), packageHash(found.files, links)), byAddress(address)];
       if (checkout !== undefined && gitRefOf(address) !== undefined)
-        names.push(byCommit(originOf(address), checkout.commit));
+        names.push(byCommit(repositoryDigestOf(address), checkout.commit));
       const settings = await this.#settingsAt(directory);
       await Promise.all(names.map((name) => this.#folder.writeRecord([...name, ...settings], record)));
     } catch {
@@ -103,7 +103,7 @@ export class ModuleCache {
   }
 
   keepRelease(release: string, address: string, subdirectory: string): Promise<void> {
-    return this.#folder.writeRecord(["release", release], { origin: originOf(address), subdirectory });
+    return this.#folder.writeRecord(["release", release], { origin: repositoryDigestOf(address), subdirectory });
   }
 
   /** A hash ignores file modes and line ends, so two commits can share one. A lock's commit therefore decides. */
@@ -125,7 +125,7 @@ export class ModuleCache {
     if (isCacheMiss(now)) return now;
     const { checkout } = now;
     if (checkout === undefined) return last ?? notCached("this address");
-    const record = await this.#read(byCommit(originOf(remote.address), checkout.commit), to);
+    const record = await this.#read(byCommit(repositoryDigestOf(remote.address), checkout.commit), to);
     return record ? { ...record, checkout } : notCached(`the commit ${checkout.commit}`);
   }
 
@@ -181,7 +181,7 @@ async function checkoutOf(
 }
 
 /** The same for all revisions of a repository and for all users. It is a digest, since a path can be a secret too. */
-function originOf(address: string): string {
+function repositoryDigestOf(address: string): string {
   return digestOfName([withoutRef(publicAddress(address))]);
 }
 

@@ -1,9 +1,9 @@
-import { type Origin, originMark } from "../operations.js";
+import { type CodeKind, codeKindMark } from "../operations.js";
 import type { Babel, BabelFile } from "./babel.js";
 
-/** A Babel plugin that marks each function and class, so that `Function.prototype.toString` reveals its origin. */
-export function markOrigin(origin: Exclude<Origin, "builtIn">): (babel: Babel) => object {
-  const mark = originMark(origin);
+/** A Babel plugin that marks each function and class, so that `Function.prototype.toString` reveals its `CodeKind`. */
+export function markCodeKind(codeKind: Exclude<CodeKind, "builtIn">): (babel: Babel) => object {
+  const mark = codeKindMark(codeKind);
   return ({ types }) => ({
     post({ ast }: BabelFile): void {
       types.traverseFast(ast, (node) => {

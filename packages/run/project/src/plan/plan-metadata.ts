@@ -15,11 +15,11 @@ import { stalePlan } from "./stale-plan.js";
 
 /** A plan that knows which state and configuration it can be applied to. */
 export interface ProjectPlan extends Plan {
-  readonly origin: PlanOrigin;
+  readonly metadata: PlanMetadata;
 }
 
 /** What a plan was created from. Without a stored state, the lineage is empty and the serial is 0. */
-export interface PlanOrigin {
+export interface PlanMetadata {
   readonly lineage: string;
   readonly serial: number;
   /** The content of that state. A saved plan has its fingerprints instead, unless another tool or an earlier release saved it. */
@@ -51,20 +51,20 @@ export interface PlanOrigin {
 }
 
 /** Can be stored as JSON. */
-export type StateVersion = Pick<PlanOrigin, "lineage" | "serial" | "recovery" | "fingerprints">;
+export type StateVersion = Pick<PlanMetadata, "lineage" | "serial" | "recovery" | "fingerprints">;
 
 export function storedVersion(session: StateSession): StateVersion {
   return { ...placeInHistory(session), fingerprints: fingerprintsOf(session.manager.state) };
 }
 
 /** Like `storedVersion`, for a plan. Its fingerprints are computed only if it is saved, or meets another state. */
-export function stateOrigin(session: StateSession): Pick<PlanOrigin, keyof StateVersion | "state" | "checkout"> {
+export function stateMetadata(session: StateSession): Pick<PlanMetadata, keyof StateVersion | "state" | "checkout"> {
   const checkout = session.writer?.checkout;
   return { ...placeInHistory(session), state: session.manager.state, ...(checkout && { checkout }) };
 }
 
-export function fingerprintsOfOrigin(origin: Pick<PlanOrigin, "fingerprints" | "state">): Fingerprints | undefined {
-  return origin.fingerprints ?? (origin.state && fingerprintsOf(origin.state));
+export function plannedFingerprints(metadata: Pick<PlanMetadata, "fingerprints" | "state">): Fingerprints | undefined {
+  return metadata.fingerprints ?? (metadata.state && fingerprintsOf(metadata.state));
 }
 
 function placeInHistory({ manager, recovery }: StateSession): StateVersion {
@@ -73,7 +73,7 @@ function placeInHistory({ manager, recovery }: StateSession): StateVersion {
 }
 
 interface PlannedFrom {
-  readonly origin: StateVersion & Pick<PlanOrigin, "state">;
+  readonly metadata: StateVersion & Pick<PlanMetadata, "state">;
   readonly previousRunState?: State;
 }
 
@@ -82,22 +82,22 @@ interface PlannedFrom {
  * The serial alone does not tell: after a state has been restored, its serials are used a second time.
  */
 export function stateMismatches(
-  { origin, previousRunState }: PlannedFrom,
+  { metadata, previousRunState }: PlannedFrom,
   session: StateSession,
 ): readonly Diagnostic[] {
   const current = placeInHistory(session);
   const { state } = session.manager;
-  const isFirstPlan = origin.lineage === "" && origin.serial === 0;
-  if (!isFirstPlan && origin.lineage !== current.lineage) return [otherLineage];
-  const isSamePlace = hasPlannedSerial(origin, current, session);
+  const isFirstPlan = metadata.lineage === "" && metadata.serial === 0;
+  if (!isFirstPlan && metadata.lineage !== current.lineage) return [otherLineage];
+  const isSamePlace = hasPlannedSerial(metadata, current, session);
   // The mark of a recovery identifies its content.
-  if (isSamePlace && (origin.state === state || origin.recovery !== undefined)) return [];
-  const planned = fingerprintsOfOrigin(origin);
+  if (isSamePlace && (metadata.state === state || metadata.recovery !== undefined)) return [];
+  const planned = plannedFingerprints(metadata);
   // The state in another tool's plan is upgraded, so it can name changes but not prove any.
   if (isSamePlace && planned === undefined) return [];
-  const differences = changesSince(planned, origin.state ?? previousRunState, state);
+  const differences = changesSince(planned, metadata.state ?? previousRunState, state);
   if (isSamePlace && differences?.length === 0) return [];
-  return [stalePlan({ planned: origin.serial, stored: current.serial }, differences)];
+  return [stalePlan({ planned: metadata.serial, stored: current.serial }, differences)];
 }
 
 /** An object whose JSON is only written in another way than in `earlier`, the plan's own state, has not changed. */
@@ -113,20 +113,20 @@ function changesSince(
   return suspected?.filter(({ address, change }) => change !== "changed" || confirmed.has(address)) ?? found;
 }
 
-function hasPlannedSerial(origin: StateVersion, current: StateVersion, { recovery }: StateSession): boolean {
-  if (origin.recovery === undefined) return origin.serial === current.serial && current.recovery === undefined;
-  const serial = current.recovery === undefined ? origin.serial + 1 : origin.serial;
-  return origin.recovery === recovery?.mark && serial === current.serial;
+function hasPlannedSerial(metadata: StateVersion, current: StateVersion, { recovery }: StateSession): boolean {
+  if (metadata.recovery === undefined) return metadata.serial === current.serial && current.recovery === undefined;
+  const serial = current.recovery === undefined ? metadata.serial + 1 : metadata.serial;
+  return metadata.recovery === recovery?.mark && serial === current.serial;
 }
 
 /** An error if the plan was created for another workspace or from other configuration files. */
-export function projectMismatches({ origin, backend }: ProjectPlan, project: Project): readonly Diagnostic[] {
-  if (origin.problem !== undefined) return [origin.problem];
+export function projectMismatches({ metadata, backend }: ProjectPlan, project: Project): readonly Diagnostic[] {
+  if (metadata.problem !== undefined) return [metadata.problem];
   if (backend.workspace !== project.workspace) {
     const detail = `The plan describes changes to the "${backend.workspace}" workspace, not to "${project.workspace}". Open the project with that workspace, or create a new plan.`;
     return [{ severity: "error", summary: "Plan is for another workspace", detail }];
   }
-  return sourcesEqual(origin.sources, project.sources) ? [] : [otherConfiguration];
+  return sourcesEqual(metadata.sources, project.sources) ? [] : [otherConfiguration];
 }
 
 function sourcesEqual(a: Project["sources"], b: Project["sources"]): boolean {
