@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { block, edit, later, site } from "../../testing/service-fixture.js";
+import { component, deployment, object, removed } from "../../testing/stack-fixture.js";
 
 const old = (...lines) => block("old", "count = 2 - $V", ...lines);
 const reuser = (...lines) => block("reuser", "count = $V - 1", ...lines);
@@ -121,4 +122,13 @@ test.for([
   const lines = [`label = ["reuser", "old"][${index}]`, `name = "n\${${index} + $V}"`, `parent = "p\${${index}}"`];
   const { calls } = await edit(block("list", repetition, ...lines), { failing });
   expect(calls.includes("update reuser")).toBe(isUpdated);
+});
+
+test("a guess in a later round makes nothing wait for a removed instance of a Stack", async () => {
+  const { run, cloud } = deployment();
+  const modules = { old: object("old"), app: 'resource "test_object" "x" {}' };
+  await run(component("old"), modules);
+  cloud.failing.add("destroy old");
+  const [calls] = await run(removed("old") + component("app"), modules, { followsRound: true });
+  expect(calls.split(", ").sort()).toEqual(["create null", "destroy old"]);
 });

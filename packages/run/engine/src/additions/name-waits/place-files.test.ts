@@ -9,6 +9,7 @@ test.for([
   ["/home/ci", "~/.kube/blue", "/home/ci/.kube/green", false],
   ["/home/ci", "~/.kube/config", "/home/ops/.kube/config", false],
   ["/home/ci", "~2/config", "/home/ci2/config", false],
+  ["/home/ci", "/a~/config", "/a/home/ci/config", false],
   [undefined, "~/config", "/config", false],
 ])("with the home directory %s, whether %s and %s are one file", ([home, one, other, want]) => {
   const [first, second] = [one, other].map((file) => placeFacts(valueOfData({ config_path: file }), home).join());
