@@ -1,5 +1,6 @@
-import { emptyObjectValue } from "@landform/cty";
+import { dynamicNull, emptyObjectValue, string } from "@landform/cty";
 import { expect, it } from "vitest";
+import { valueOfData } from "../testing/value-of-data.js";
 import { withAdoptAdvice } from "./failed-create.js";
 
 const instance = {
@@ -34,3 +35,40 @@ it("advises a move before an import, because a renamed block has its object in t
 it("names the old object of a replacement that creates first", async () => {
   expect(await noteFor("EntityAlreadyExists", true)).toContain("create_before_destroy");
 });
+
+const planned = valueOfData({ name: "web" });
+const denied = { diagnostics: [{ severity: "error", summary: "Denied", detail: "" }] };
+
+it.each([
+  { title: "exists", want: true },
+  { title: "cannot be imported", imports: denied, want: false },
+  { title: "is imported as nothing", imports: { imported: [] }, want: false },
+  { title: "is imported as null", imports: { imported: [{ state: dynamicNull }] }, want: false },
+  { title: "cannot be read", reads: denied, want: false },
+  { title: "is not found by a read", reads: { newState: dynamicNull }, want: false },
+])(
+  "whether the last error has advice if the object of the planned identity $title",
+  async ({ imports, reads, want }) => {
+    const provider = {
+      importResourceState: async ({ identity }) => ({
+        imported: [{ state: planned, identity }],
+        diagnostics: [],
+        ...imports,
+      }),
+      readResource: async ({ currentIdentity }) => ({
+        newState: currentIdentity ?? dynamicNull,
+        diagnostics: [],
+        ...reads,
+      }),
+    };
+    const identities = new Map([["a", { attributes: new Map([["name", { type: string, requiredForImport: true }]]) }]]);
+    const block = { ...instance.block, provider: { provider, schemas: { identities } } };
+    const diagnostics = ["error", "error", "warning"].map((severity) => ({
+      severity,
+      summary: "Conflict",
+      detail: "",
+    }));
+    const advised = await withAdoptAdvice(diagnostics, { ...instance, block }, planned, false);
+    expect(advised.map(({ note }) => note !== undefined)).toEqual([false, want, false]);
+  },
+);
