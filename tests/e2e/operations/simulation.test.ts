@@ -75,7 +75,7 @@ async function simulate(...args) {
 it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
   const output = await simulate(...ordinarySeeds, ...Object.values(seeds), ...Object.values(namedSeeds));
   // 80414 is "staged" for another reason: the cloud ignores an update.
-  expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 4 named, 1 staged, 0 broken\.$/m);
+  expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 4 named, 1 staged, 2 listed, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 
@@ -87,5 +87,5 @@ it("hides no fault in a retry, and gives advice that works", { timeout: 600_000 
 it("makes Terraform's writes in its order with exact = true", { timeout: 600_000 }, async ({ skip }) => {
   skip(!haveTerraform, "needs terraform");
   const output = await simulate("--exact", ...Object.values(exactSeeds));
-  expect(output).toMatch(/^4 histories: 4 equal, 0 known, 0 different\.$/m);
+  expect(output).toMatch(/^4 histories: 4 equal, 0 known, 0 listed, 0 different\.$/m);
 });

@@ -62,5 +62,5 @@ it("reports the remainder that Terraform plans next, in seeded failures", { time
   skip(!haveTerraform, "needs terraform");
   const script = fileURLToPath(new URL("../../oracles/simulation/failures.mjs", import.meta.url));
   const { stdout, stderr } = spawnSync(process.execPath, [script, "6"], { encoding: "utf8" });
-  expect(stdout + stderr).toMatch(/^0 of 6 reports are wrong\.\n.* and fails in 0\.$/m);
+  expect(stdout + stderr).toMatch(/^6 reports: 6 right, 0 listed, 0 wrong\.$/m);
 });

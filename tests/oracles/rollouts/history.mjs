@@ -1,34 +1,38 @@
 // Plays the history of one fleet as its operator would, and judges each apply.
+// The headings in the comments are those of docs/guides/rollouts.md.
 import { createRandom } from "../../support/random.mjs";
 import { errorPrefix } from "./cluster.mjs";
 import { addressOf, codeOf, nodeAddressOf } from "./code.mjs";
 import { generateFleet, withoutTrap } from "./fleet.mjs";
 import { Outcomes } from "./outcomes.mjs";
 import { Promises } from "./promises.mjs";
-import { deadForGood, isHold, lacksPeers, possibleOrphans, repairsAfter } from "./repairs.mjs";
+import { deadForGood, isHold, possibleOrphans, repairsAfter } from "./repairs.mjs";
 import { withTrouble } from "./trouble.mjs";
 
+/** A fault after which the history cannot go on. */
 class Fault extends Error {}
 
 const outdatedPeers = "Objects have old values of other members";
 
 /**
- * Resolves to the first `fault`, if there is one, and the `events` that the history has met.
+ * Resolves to the `faults` and the `events` that the history has met.
  * The operator repeats each failed command up to `retries` times.
  */
 export async function playFleet(world, seed, { hasRule, retries }) {
   const history = new History(world, seed, hasRule, retries);
   try {
     await history.play();
-    return { events: history.events };
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    return { events: history.events, fault: error.message };
+    history.faults.push(error.message);
   }
+  return { events: history.events, faults: history.faults };
 }
 
 class History {
   events = [];
+  /** The history goes on after a broken promise, so that a listed fault hides no later one. */
+  faults = [];
   #world;
   #fleet;
   #shape;
@@ -40,6 +44,7 @@ class History {
   /** Of the present episode. */
   #promises;
   #failedUpdates = [];
+  #wasKilled = false;
   #checkouts = "none";
   /** A lock costs a process, and only a journal needs one. */
   #lock = "-lock=false";
@@ -82,7 +87,6 @@ class History {
     this.events.push(`first apply with ${founding.kind}`);
     if (founding.kind !== "bad image") cluster.recover();
     if (founding.kind === "slow boot") return cluster.wanted;
-    this.#promises = new Promises(cluster, cluster.wanted);
     await this.#checkOut(first);
     await this.#repair();
     return [];
@@ -93,6 +97,7 @@ class History {
     const tainted = mishap.kind === "taint" ? mishap.victims : [];
     this.#promises = new Promises(cluster, [...suspects, ...tainted], mishap.after && mishap);
     this.#failedUpdates = [];
+    this.#wasKilled = false;
     this.#checkouts = checkouts;
     this.#lock = `-lock=${trouble.kind === "kill"}`;
     cluster.sickness = trouble.sickness;
@@ -125,8 +130,8 @@ class History {
     const { trap } = this.#shape;
     if (this.#hasRule) {
       const staying = this.#values.keys.filter((key) => this.#world.cluster.nodeOf(key) !== undefined);
-      const { isRefused } = await this.#apply({ mayRefuse: true });
-      // If one wave replaces all members that stay, the plan may have an order after all.
+      const { isRefused } = await this.#apply({ hasTrap: true });
+      // "Plans that are refused": if one wave replaces all members that stay, the plan can be rolled.
       if (!isRefused && staying.length > this.#shape.size) throw new Fault(`not refused: ${trap}`);
       if (isRefused) this.events.push("refusal");
     }
@@ -137,12 +142,8 @@ class History {
   /** Apply code that is healthy, and follow the errors until all members are up. */
   async #repair() {
     const { cluster } = this.#world;
-    let result = await this.#followErrors();
-    if (cluster.dead.length > 0) result = await this.#followErrors({ replace: deadForGood(cluster, this.#values) });
-    if (/^Warning: /m.test(result.output)) {
-      this.events.push("apply after a warning");
-      this.#expectSuccess(await this.#apply(), "the apply after a warning fails");
-    }
+    await this.#followErrors();
+    if (cluster.dead.length > 0) await this.#followErrors({ replace: deadForGood(cluster, this.#values) });
     if (cluster.down.length > 0) throw new Fault("a member was never checked");
   }
 
@@ -152,30 +153,31 @@ class History {
     let mostUp = cluster.up.length;
     const tried = new Set();
     while (result.code !== 0) {
+      // "Health checks": the check of a dead member stops the apply, and so does one that sees an unhealthy other member.
       const isBlocked = this.#checksSeeOthers && (result.hadUnhealthy || cluster.unhealthy.length > 0);
-      if (!this.#isDocumentedStop(result) && cluster.dead.length === 0 && !isBlocked)
-        throw new Fault(`the apply of healthy code fails (${firstError(result)})`);
+      const isStoppedByCheck = hasFailedCheck(result) && (isBlocked || cluster.dead.length > 0);
+      // `#attempt` has judged the errors of landform's own.
+      if (!result.hasOwnError && !isStoppedByCheck)
+        this.faults.push(`the apply of healthy code fails (${firstError(result)})`);
       // The same step after the same error is worth a second try only once a member has come back.
       const nameOf = (step) => `${step.name} after ${firstError(result)}`;
       const step = repairsAfter(result, cluster, this.#values).find((each) => !tried.has(nameOf(each)));
       if (step === undefined) throw new Fault(`the errors lead to no repair (${firstError(result)})`);
-      if (step.isDetour && !isBlocked && cluster.down.length <= this.#shape.size)
-        throw new Fault("the next apply does not take a dead member first");
+      // "When most members are down": only a cluster without a quorum may not come back one member at a time.
+      if (step.isDetour && !isBlocked && cluster.up.length > cluster.wanted.length / 2)
+        this.faults.push("the next apply does not take a dead member first");
       tried.add(nameOf(step));
       result = await this.#takeStep(step);
       if (cluster.up.length > mostUp) tried.clear();
       mostUp = Math.max(mostUp, cluster.up.length);
     }
-    return result;
   }
 
   /** A full apply follows a targeted one. */
   async #takeStep(step) {
     const { name, targets, member } = step;
     this.events.push(name);
-    // A target also selects the seed, but not the check, which the apply then would not read.
-    const mayRefuse = targets !== undefined && this.#shape.seed !== "none";
-    const result = await this.#apply({ ...step, mayRefuse });
+    const result = await this.#apply(step);
     if (member !== undefined) this.#world.cluster.boot([member]);
     return targets === undefined ? result : this.#apply();
   }
@@ -186,16 +188,15 @@ class History {
     return check.startsWith("cluster") || (check === "member data" && seed === "member");
   }
 
-  /** What lists its peers or joins the seed by ID may lack the values of later members, and need a further apply. */
+  /** "The rules": a sibling that lists its peers gets the old values of later members, and needs a second apply. */
   #isDocumentedStop(result) {
-    const { hasPeers, seed, seedLink } = this.#shape;
-    const usesOthers = hasPeers || (seed === "member" && seedLink === "id");
     if (isHold(result)) return this.#mayHold;
-    return usesOthers && (lacksPeers(result) || firstError(result) === outdatedPeers);
+    return this.#shape.hasPeers && firstError(result) === outdatedPeers;
   }
 
-  /** Only a failed update explains a hold: one whose value the member still has, or one of a value that plans hide. */
+  /** "When the rollout is held": a failed update has stored its value, or a hidden one, and no check can be read. */
   get #mayHold() {
+    if (this.#shape.check.endsWith("data")) return false;
     const hasSetting = (member) => this.#world.cluster.nodeOf(member)?.setting === this.#values.setting;
     const explains = ({ subject, hasEffect }) => this.#shape.hidesSetting || (hasEffect && hasSetting(subject));
     return this.#failedUpdates.some(explains);
@@ -209,9 +210,10 @@ class History {
     if (hasNewModules) this.#expectSuccess(await this.#world.landform(["init"]), "init fails");
   }
 
-  /** Its exit code does not matter: it fails if it reads a check of a sick member. */
+  /** As in Terraform, a refresh reads the checks, and fails with them. */
   async #refresh() {
-    await this.#world.landform(["apply", "-refresh-only", "-auto-approve", this.#lock]);
+    const result = await this.#world.landform(["apply", "-refresh-only", "-auto-approve", this.#lock]);
+    if (!hasFailedCheck(result)) this.#expectSuccess(result, "the refresh fails");
   }
 
   /** Run one command, and repeat it while it fails. Only the first attempt meets the `trouble`. */
@@ -242,33 +244,34 @@ class History {
   }
 
   /** `size` is the rule's `rollout` for this apply alone. */
-  async #attempt({ trouble, targets = [], replace = [], size = this.#shape.size, mayRefuse = false }) {
+  async #attempt({ trouble, targets = [], replace = [], size = this.#shape.size, hasTrap = false }) {
     const world = this.#world;
     const { cluster } = world;
     this.#startCheckout(size);
     cluster.declare(this.#shape, this.#values.keys);
     const hadUnhealthy = cluster.unhealthy.length > 0;
-    const faults = this.#promises.watch({ size, isTargeted: targets.length > 0 });
+    const faults = this.#promises.watch(this.#values, size);
     const judgeOutcome = this.#outcomes.watch(this.#values, { targets, replace });
     const flags = [...targets.map((each) => `-target=${each}`), ...replace.map((each) => `-replace=${each}`)];
     const result = await withTrouble(world, this.#random, trouble, () => this.#runApply(flags));
     cluster.onDown = cluster.onDisturbed = () => {};
     this.#noteEvents(result, trouble);
-    const fault = faults[0] ?? judgeOutcome(result);
-    if (fault !== undefined) throw new Fault(fault);
+    this.faults.push(...faults, ...judgeOutcome(result));
     // No error can name an orphan without a journal, or after a revert, so the operator looks for them at once.
     if (!this.#shape.recovery || this.#retries === 0) cluster.remove(cluster.orphans);
 
     const hasOwnError = result.code !== 0 && !result.output.includes(errorPrefix);
     const isRefused = hasOwnError && result.writes === 0;
-    const isExpected = mayRefuse || (this.#promises.wasKilled && possibleOrphans(result).length > 0);
+    const isTrapped = hasTrap && firstError(result)?.startsWith("Cannot roll out");
+    // "Objects that may already exist", in docs/reference/recovery.md.
+    const isExpected = isTrapped || (this.#wasKilled && possibleOrphans(result).length > 0);
     if (hasOwnError && !(isRefused && isExpected) && !this.#isDocumentedStop(result))
-      throw new Fault(`${isRefused ? "a needless refusal" : "an error of landform's own"} (${firstError(result)})`);
-    // Without a check, a member whose failed update has taken effect has nothing left to apply.
+      this.faults.push(`${isRefused ? "a needless refusal" : "an error of landform's own"} (${allErrors(result)})`);
+    // Only a check finds a sick member, and a target may leave it out. `Outcomes` judges what an error has reported.
     const isNoticed = this.#shape.check !== "none" && targets.length === 0;
     if (result.code === 0 && isNoticed && cluster.sick.length > 0)
-      throw new Fault("the apply succeeds with a sick member");
-    return { ...result, isRefused, hadUnhealthy };
+      this.faults.push("the apply succeeds with a sick member");
+    return { ...result, hasOwnError, isRefused, hadUnhealthy };
   }
 
   #startCheckout(size) {
@@ -286,7 +289,7 @@ class History {
     if (hasStruck) this.events.push(isKilled && !this.#shape.recovery ? "kill without a journal" : trouble.kind);
     if (output.includes("Unhealthy:")) this.events.push("failed check");
     if (!isKilled && failedUpdates.some(({ hasEffect }) => hasEffect)) this.events.push("failed update with effect");
-    if (isKilled) this.#promises.noteKill();
+    if (isKilled) this.#wasKilled = true;
     else this.#failedUpdates.push(...failedUpdates);
   }
 
@@ -314,6 +317,14 @@ class History {
   #expectSuccess(result, fault) {
     if (result.code !== 0) throw new Fault(`${fault} (${firstError(result)})`);
   }
+}
+
+function hasFailedCheck({ output }) {
+  return /Unhealthy: |There is no quorum/.test(output);
+}
+
+function allErrors({ output }) {
+  return [...new Set(output.match(/(?<=^Error: ).*/gm))].join("; ");
 }
 
 function firstError({ output }) {

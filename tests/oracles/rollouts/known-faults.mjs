@@ -1,61 +1,75 @@
-// The fleets that break a promise. The oracle fails if one of them holds, or has another fault.
+// The fleets that break a promise, by the number of retries. The oracle fails if one of them holds, or has another fault.
+
+const beforeSick = /^a sound member goes down before a sick one is repaired$/;
+const besideDead = /^a sound member goes down beside a dead one$/;
 
 const sharedCheck = {
-  fault: "a sound member goes down before a sick one is repaired",
+  fault: beforeSick,
   reason:
     "Each member's check sees the whole cluster, so it also fails for the sound member of a wave of two. The repair changes both together, which the rule allows.",
 };
 
+const missingPeers = {
+  fault: /^an error of landform's own \(.*Value of a later member is not available\)$/,
+  reason:
+    "A sibling lists all its peers, and its damaged member goes before some of them exist. The error names a cure.",
+};
+
 const sharedCheckAfterLoss = {
-  fault: "a sound member goes down beside a dead one",
+  cases: [9031, 9124, 9214, 9257],
   reason:
     "All nodes are rebuilt, one is sick, and each member's check sees the whole cluster. All checks fail alike, so the repair starts with a sound member.",
 };
 
-/** @type {readonly { seed: number, retries: number, fault: string, reason: string }[]} */
-export const knownFaults = [
-  { seed: 42, retries: 0, ...sharedCheck },
-  { seed: 42, retries: 2, ...sharedCheck },
-  { seed: 9031, retries: 2, ...sharedCheckAfterLoss },
-  { seed: 9065, retries: 2, ...sharedCheck },
-  { seed: 9124, retries: 2, ...sharedCheckAfterLoss },
-  {
-    seed: 9149,
-    retries: 2,
-    fault: "the apply succeeds with a fault that an earlier one has reported",
-    reason: "The apply repairs the member, which then dies unseen. The oracle takes that death for the reported fault.",
-  },
-  { seed: 9155, retries: 2, ...sharedCheck },
-  { seed: 9214, retries: 2, ...sharedCheckAfterLoss },
-  { seed: 9234, retries: 2, ...sharedCheck },
-  { seed: 9251, retries: 2, ...sharedCheck },
-  { seed: 9257, retries: 2, ...sharedCheckAfterLoss },
-  { seed: 9288, retries: 2, ...sharedCheck },
-  {
-    seed: 9293,
-    retries: 2,
-    fault: "a sound member goes down before a sick one is repaired",
-    reason:
-      "The only check is the cluster's. It fails after a wave of two, before their old nodes are deleted, so both are unfinished. The revert changes both together, which the rule allows.",
-  },
-  {
-    seed: 9309,
-    retries: 2,
-    fault: "a sound member goes down beside a dead one",
-    reason:
-      "The only check is the cluster's. Another member dies during a wave, so the check fails and the wave's member stays unfinished. Nothing shows which is down, and the revert starts with that member.",
-  },
-  { seed: 9312, retries: 2, ...sharedCheck },
-  { seed: 9365, retries: 2, ...sharedCheck },
-  { seed: 9396, retries: 2, ...sharedCheck },
-  { seed: 9408, retries: 2, ...sharedCheck },
-  { seed: 9433, retries: 2, ...sharedCheck },
-  { seed: 9470, retries: 2, ...sharedCheck },
-  {
-    seed: 9487,
-    retries: 2,
-    fault: "a sound member goes down beside a dead one",
-    reason:
-      "The only check is the cluster's. A wave of two fails with one member down and one still up, and a third dies. The check would fail for the first anyway, so the retry finishes the wave without it.",
-  },
-];
+export const knownFaults = {
+  0: [
+    { cases: [42], ...sharedCheck },
+    { cases: [173], ...missingPeers },
+    {
+      cases: [6],
+      fault: /^an error of landform's own \(Objects have old values of other members\)$/,
+      reason: "The members have the ID of a seed that is a later member, so they need a second apply.",
+    },
+  ],
+  2: [
+    { cases: [42, 9065, 9155, 9234, 9251, 9288, 9312, 9365, 9396, 9408, 9433, 9470], ...sharedCheck },
+    { cases: [9065], ...missingPeers },
+    { ...sharedCheckAfterLoss, fault: besideDead },
+    { ...sharedCheckAfterLoss, fault: beforeSick },
+    {
+      cases: [9149],
+      fault: /^the apply succeeds with a fault that an earlier one has reported$/,
+      reason:
+        "The apply repairs the member, which then dies unseen. The oracle takes that death for the reported fault.",
+    },
+    {
+      cases: [9210],
+      fault: beforeSick,
+      reason:
+        "The only check is the cluster's. After a kill in a wave of two, the retry finishes the sick member, and the sound one stays unfinished. The revert starts with that one.",
+    },
+    {
+      cases: [9220],
+      fault: /^a needless refusal \(Cannot roll out fleet_node\.\*\)$/,
+      reason: "The `-target` that an error advises also selects the seed, but not the check, so the plan is refused.",
+    },
+    {
+      cases: [9293],
+      fault: beforeSick,
+      reason:
+        "The only check is the cluster's. It fails after a wave of two, before their old nodes are deleted, so both are unfinished. The revert changes both together, which the rule allows.",
+    },
+    {
+      cases: [9309],
+      fault: besideDead,
+      reason:
+        "The only check is the cluster's. Another member dies during a wave, so the check fails and the wave's member stays unfinished. Nothing shows which is down, and the revert starts with that member.",
+    },
+    {
+      cases: [9487],
+      fault: besideDead,
+      reason:
+        "The only check is the cluster's. A wave of two fails with one member down and one still up, and a third dies. The check would fail for the first anyway, so the retry finishes the wave without it.",
+    },
+  ],
+};

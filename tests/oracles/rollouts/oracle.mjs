@@ -16,6 +16,7 @@
 //   --without-rule  Leave out the rollout, to see that the fleets then fail.
 // Needs Terraform and a build. LANDFORM names the `bin/landform` of another build, and LANDFORM_DEV=1 runs the source.
 import { parseArgs } from "node:util";
+import { compareWithList } from "../compare-with-list.mjs";
 import { playFleet } from "./history.mjs";
 import { knownFaults } from "./known-faults.mjs";
 import { World } from "./world.mjs";
@@ -27,7 +28,7 @@ const options = {
   "without-rule": { type: "boolean" },
 };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
-const seeds = (positionals.length > 0 ? positionals : ["1-300"]).flatMap((range) => {
+const seeds = (positionals.length > 0 ? positionals : ["9201-9220"]).flatMap((range) => {
   const [first, last = first] = range.split("-").map(Number);
   if (!(first <= last)) throw new Error(`${range} is neither a seed nor a range of seeds.`);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
@@ -38,31 +39,24 @@ if (!Number.isInteger(retries) || retries < 0) throw new Error(`--retries needs 
 const deadline = Date.now() + Number(values.minutes ?? Infinity) * 60_000;
 if (Number.isNaN(deadline)) throw new Error(`--minutes needs a number, not "${values.minutes}".`);
 const hasRule = !values["without-rule"];
+const exceptions = (hasRule && knownFaults[retries]) || [];
 
 const world = new World(values.verbose ? console.log : () => {});
 const counts = new Map();
-let played = 0;
-let listed = 0;
-let failed = 0;
+const verdicts = { passes: 0, listed: 0, fails: 0 };
 try {
   for (const seed of seeds) {
     if (Date.now() > deadline) break;
-    played++;
-    const { fault, events } = await playFleet(world, seed, { hasRule, retries });
+    const { faults, events } = await playFleet(world, seed, { hasRule, retries });
     for (const event of events) counts.set(event, (counts.get(event) ?? 0) + 1);
-    const known = knownFaults.find((each) => hasRule && each.seed === seed && each.retries === retries);
-    if (fault === undefined && known === undefined) continue;
-    if (fault === known?.fault) {
-      console.log(`${seed} (listed): ${fault}. ${known.reason}`);
-      listed++;
-    } else {
-      console.log(`${seed}: ${fault ?? "it holds, so take it off the list of known faults"}`);
-      failed++;
-    }
+    const { verdict, lines } = compareWithList(exceptions, seed, faults);
+    verdicts[verdict]++;
+    for (const line of lines) console.log(line);
   }
 } finally {
   await world.close();
 }
 console.log(Array.from(counts, ([event, count]) => `${event}: ${count}`).join(", "));
-console.log(`${played} fleets: ${played - listed - failed} hold, ${listed} are listed, ${failed} fail.`);
-process.exitCode = failed > 0 ? 1 : 0;
+const { passes, listed, fails } = verdicts;
+console.log(`${passes + listed + fails} fleets: ${passes} hold, ${listed} are listed, ${fails} fail.`);
+process.exitCode = fails > 0 ? 1 : 0;

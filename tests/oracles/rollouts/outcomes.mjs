@@ -17,7 +17,7 @@ export class Outcomes {
     this.#taintedIds.add(this.#cluster.nodeOf(member).id);
   }
 
-  /** Call before an apply of `values`. The result takes the result of that apply, and returns a broken promise, if any. */
+  /** Call before an apply of `values`. The result takes the result of that apply, and returns the broken promises. */
   watch(values, { targets, replace }) {
     const cluster = this.#cluster;
     const kept = this.#keptObjects(values, replace);
@@ -26,11 +26,15 @@ export class Outcomes {
     return (result) => {
       const unhealthy = [...cluster.sick, ...cluster.dead];
       this.#reported = [...this.#reported, ...reportedBy(result)].filter((member) => unhealthy.includes(member));
-      if (kept.some(({ id }) => !(id in cluster.data.objects))) return "an object is destroyed that Terraform keeps";
-      if (result.code !== 0) return undefined;
-      if (this.#reported.some(isSelected)) return "the apply succeeds with a fault that an earlier one has reported";
+      const faults = [];
+      if (kept.some(({ id }) => !(id in cluster.data.objects)))
+        faults.push("an object is destroyed that Terraform keeps");
+      if (result.code !== 0) return faults;
+      if (this.#reported.some(isSelected))
+        faults.push("the apply succeeds with a fault that an earlier one has reported");
       const hasCopy = (orphan) => cluster.objects.some((other) => other !== orphan && nameOf(other) === nameOf(orphan));
-      return cluster.orphans.some(hasCopy) ? "the apply succeeds with a second copy of an object" : undefined;
+      if (cluster.orphans.some(hasCopy)) faults.push("the apply succeeds with a second copy of an object");
+      return faults;
     };
   }
 

@@ -1,11 +1,11 @@
 // What a rollout promises about who is down. The rules see only the cluster's calls, and know nothing of waves.
+// The headings in the comments are those of docs/guides/rollouts.md.
 
 /** Judges the applies of one episode, which starts with a healthy fleet. */
 export class Promises {
-  /** The members that the state shows as unhealthy. The repair of one need not wait for a check, until it is up again. */
+  /** The damaged and unfinished members, until they are up again. No check precedes their waves ("Health checks"). */
   #suspects;
   #cluster;
-  #wasKilled = false;
   #lateDeath;
 
   constructor(cluster, suspects, lateDeath) {
@@ -15,23 +15,14 @@ export class Promises {
     cluster.onUp = (member) => this.#suspects.delete(member);
   }
 
-  get wasKilled() {
-    return this.#wasKilled;
-  }
-
-  noteKill() {
-    this.#wasKilled = true;
-  }
-
   /** The result collects the broken promises of the next apply, which may have `size` members down. */
-  watch({ size, isTargeted }) {
+  watch(values, size) {
     const cluster = this.#cluster;
     const faults = [];
     const disturbed = new Set();
     const takenDown = [];
-    // After a kill, nobody knows which members of the last wave are sound.
-    const damaged = this.#wasKilled || isTargeted ? [] : cluster.down;
-    /** The rest of a wave that has begun, which cannot see a death. */
+    const damaged = cluster.down;
+    /** The rest of a wave that has begun. It cannot see a death, since checks are read between waves ("Health checks"). */
     let unwarned = 0;
 
     cluster.onDisturbed = (member) => {
@@ -40,26 +31,31 @@ export class Promises {
         faults.push("too many members are disturbed at once");
     };
     cluster.onDown = (member) => {
-      const isSound = !this.#suspects.has(member) && size < cluster.wanted.length;
-      const isWarned = unwarned-- <= 0 && !isTargeted;
+      // "When most members are down": a size above the number of members changes them all at once.
+      const isSound = !this.#suspects.has(member) && size <= cluster.wanted.length;
+      const isWarned = unwarned-- <= 0;
       const ours = cluster.down.filter((each) => !cluster.casualties.includes(each));
       if (ours.length > size) faults.push("too many members are down");
-      if (isSound && isWarned && ours.length + this.#visibleCasualties().length > size)
+      if (isSound && isWarned && ours.length + this.#visibleCasualties(values).length > size)
         faults.push("a sound member goes down beside a dead one");
       if (isSound && cluster.sick.some((other) => damaged.includes(other)))
         faults.push("a sound member goes down before a sick one is repaired");
       if (takenDown.includes(member)) faults.push("one apply takes a member down twice");
       takenDown.push(member);
-      if (takenDown.length === this.#lateDeath?.after && this.#strike(takenDown.slice(-size))) unwarned = size - 1;
+      if (takenDown.length === this.#lateDeath?.after && this.#strike(takenDown.slice(-size)))
+        unwarned = size - ours.length;
     };
     return faults;
   }
 
-  /** A plan shows what has vanished. A death shows only in a data source that does not expect a new image. */
-  #visibleCasualties() {
-    const { shape, casualties, dead } = this.#cluster;
-    const seesDeaths = shape.check.endsWith("data") && !shape.expectsImage;
-    return casualties.filter((member) => seesDeaths || !dead.includes(member));
+  /** A plan shows what has vanished. Only a data source shows a death, and not while its arguments change ("Health checks"). */
+  #visibleCasualties({ image, pins }) {
+    const cluster = this.#cluster;
+    const { shape, casualties, dead } = cluster;
+    const awaitsImage = (member) => shape.expectsImage && cluster.nodeOf(member).image !== (pins[member] ?? image);
+    return casualties.filter(
+      (member) => !dead.includes(member) || (shape.check.endsWith("data") && !awaitsImage(member)),
+    );
   }
 
   /** Kill a member outside the `present` wave, if one is up. */

@@ -8,7 +8,7 @@ export function isHold({ code, output }) {
 }
 
 /** The error of a sibling that lists its peers, some of which do not exist yet. */
-export function lacksPeers({ output }) {
+function lacksPeers({ output }) {
   return /^Error: Value of a later member is not available/m.test(output);
 }
 

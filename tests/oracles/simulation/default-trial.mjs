@@ -1,4 +1,6 @@
 // Judges the default apply of one commit. landform and the control apply it from the same start, and landform's result goes on.
+// The verdicts `staged` and `named` are what "Two promises" in docs/concepts/applies.md allows: the end of Terraform's apply in
+// two steps, and an error that says what to run.
 import { dependenciesOf } from "../../support/cloud/graph.mjs";
 import { findDelays, isSameWork, suspectedWrites } from "./delays.mjs";
 import { findWorse, flawsOf, hasFault, isBetter } from "./judge.mjs";
@@ -23,7 +25,7 @@ const cureAttempts = 3;
 
 export class DefaultTrial {
   /** From good to bad. Only the last breaks the promise. `simulate.mjs` explains them. */
-  static verdicts = ["equal", "better", "named", "staged", "broken"];
+  static verdicts = ["equal", "better", "named", "staged", "listed", "broken"];
 
   /** The write at which landform has met the commit's trouble. The control meets it there too. */
   #struck;

@@ -1,13 +1,14 @@
 // Finds objects that are absent for longer than with the control, because their creation waits for unrelated work.
 //
 // The cloud has no clock. Instead one write is made so slow that all else that can happen happens first.
+// A wait for a value or a decision is the limit "A replaced object can be missing for longer" of docs/reference/known-differences.md.
 import { flawsOf } from "./judge.mjs";
 import { conditionalReplacements, hasDeferred } from "./messages.mjs";
 import { hasOwner, lineOf, nameOfCall, nodeIdOf } from "./owners.mjs";
 
 /** The writes that are worth slowing down: at their turn a creation had not started, although nothing that it needs was under way. */
 export function suspectedWrites(ours, { graphs }, parallelism) {
-  // A later round waits for all of the round before, as the control's stages do.
+  // A later round waits for all of the round before, as the control's stages do (docs/concepts/applies.md).
   if (hasDeferred(ours)) return [];
   const { calls } = ours.applies[0];
   const lines = new Map(calls.map((call) => [call.owner, lineOf(graphs.slice(-2), call)]));

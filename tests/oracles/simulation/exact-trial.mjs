@@ -14,7 +14,7 @@ const patiences = [
 ];
 
 export class ExactTrial {
-  static verdicts = ["equal", "known", "different"];
+  static verdicts = ["equal", "known", "listed", "different"];
 
   #faults = [];
   #applies = [];

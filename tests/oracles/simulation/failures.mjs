@@ -4,15 +4,16 @@
 //   - Terraform's next plan changes other objects than those reported as failed or skipped,
 //   - the objects reported as destroyed and not created again are not the replaced ones that the cloud lacks, or
 //   - the objects reported as failed are not those whose calls have failed.
-// The next plan may lack a skipped change that had unknown arguments or a trigger, because that can prove needless. It may
-// also change a finished object again, if a read that waits for the remainder makes its arguments unknown. Both are counted.
+// The seeds in exceptions.mjs must fail as listed there.
 //
 // Usage: node tests/oracles/simulation/failures.mjs FAILURES [FIRST_SEED]
 // Needs Terraform and a build. LANDFORM names the `bin/landform` of another one, and LANDFORM_DEV=1 runs the source instead.
 import { generateHistory } from "../../support/cloud/history.mjs";
 import { argumentNames } from "../../support/cloud/provider.mjs";
 import { createRandom } from "../../support/random.mjs";
+import { compareWithList } from "../compare-with-list.mjs";
 import { messagesOf, planWith } from "../unknowns/terraform.mjs";
+import { summaryExceptions } from "./exceptions.mjs";
 import { changeFor, changesOf, isReplacement, isWrite } from "./plan-limits.mjs";
 import { World } from "./world.mjs";
 
@@ -28,8 +29,9 @@ const replaceFlags = (addresses) => addresses.map((address) => `-replace=${addre
 const hasUnknownArgument = ({ change }) =>
   [...argumentNames, "keepers"].some((name) => change.after_unknown?.[name] === true);
 
-/** Apply the second commit of a history with failing writes. Undefined if it makes no write, or cannot be planned. */
-async function failApply({ seed, commits: [first, second] }) {
+/** Apply the second commit of a history with failing writes. Undefined if it is not direct, makes no write, or cannot be planned. */
+async function failApply({ seed, way, commits: [first, second] }) {
+  if (way !== "direct") return undefined;
   const run = (...args) => world.landform(args);
   const random = createRandom(seed);
   await world.reset(first.graph);
@@ -60,7 +62,7 @@ async function failApply({ seed, commits: [first, second] }) {
   return undefined;
 }
 
-/** The `faults` of the report, and whether Terraform's next plan is exactly its remainder. */
+/** The faults of the report. */
 async function judge({ changes, requested, calls, messages }) {
   const { failed, skipped } = messages.find(({ type }) => type === "apply_stopped");
   const lost = messages.find(({ type }) => type === "not_recreated")?.resources ?? [];
@@ -88,48 +90,43 @@ async function judge({ changes, requested, calls, messages }) {
   const remainder = [...failed, ...skipped].map(withoutDeposedKey);
   const flags = ["-lock=false", "-out=next", ...replaceFlags(requested.filter((each) => remainder.includes(each)))];
   const next = await planWith(terraform, flags);
-  if (next.error !== undefined) return { faults, unplanned: next.error };
+  if (next.error !== undefined) return [...faults, `Terraform cannot plan the rest: ${next.error.slice(0, 100)}`];
   const planned = next.changes.map(({ address }) => address);
-  if (listOf(planned) === listOf(remainder)) return { faults, isEqual: true };
-
-  const isNeedless = (each) => hasUnknownArgument(each) || each.action_reason === "replace_by_triggers";
-  const needless = changes.filter(isNeedless).map(({ address }) => address);
-  const again = planned.filter((address) => !remainder.includes(address));
-  const nextChanges =
-    again.length > 0 ? changesOf(JSON.parse((await terraform(["show", "-json", "next"])).stdout)) : [];
-  const unknownAgain = nextChanges.filter(hasUnknownArgument).map(({ address }) => address);
-  compare(
-    "remainder",
-    remainder.filter((address) => planned.includes(address) || !needless.includes(address)),
-    planned.filter((address) => remainder.includes(address) || !unknownAgain.includes(address)),
-  );
-  return { faults, hasMore: again.length > 0 };
+  const lacking = remainder
+    .filter((address) => !planned.includes(address))
+    .map((address) => changes.find((each) => each.address === address));
+  const isAgain = ({ address }) => planned.includes(address) && !remainder.includes(address);
+  const again = next.changes.some(isAgain)
+    ? changesOf(JSON.parse((await terraform(["show", "-json", "next"])).stdout)).filter(isAgain)
+    : [];
+  return [
+    ...faults,
+    ...lacking.map((each) => `the next plan lacks ${describe(each)}`),
+    ...again.map((each) => `the next plan also has ${describe(each)}`),
+  ];
 }
 
-const totals = { failures: 0, wrong: 0, equal: 0, fewer: 0, more: 0, unplanned: 0 };
+/** The address of a change, with its cause if that may not last. */
+function describe(planned) {
+  if (planned.action_reason === "replace_by_triggers") return `a triggered change of ${planned.address}`;
+  return `${hasUnknownArgument(planned) ? "an unknown" : "a known"} change of ${planned.address}`;
+}
+
+const totals = { passes: 0, listed: 0, fails: 0 };
 try {
-  for (let seed = firstSeed; totals.failures < wanted; seed++) {
+  for (let seed = firstSeed, failures = 0; failures < wanted; seed++) {
     const history = generateHistory(seed);
-    if (history.way !== "direct") continue;
-    const verdict = await failApply(history)
+    const faults = await failApply(history)
       .then((stopped) => stopped && judge(stopped))
-      .catch((error) => ({ faults: [error.message] }));
-    if (verdict === undefined) continue;
-    const { faults, unplanned, isEqual, hasMore } = verdict;
-    totals.failures++;
-    if (faults.length > 0) console.log(`${seed} WRONG: ${faults.join("; ")}`);
-    else if (unplanned) console.log(`# ${seed}: Terraform cannot plan the rest: ${unplanned.slice(0, 100)}`);
-    if (faults.length > 0) totals.wrong++;
-    else if (unplanned) totals.unplanned++;
-    else if (isEqual) totals.equal++;
-    else totals[hasMore ? "more" : "fewer"]++;
-    if (totals.failures % 25 === 0) console.log(`# ${JSON.stringify(totals)}`);
+      .catch((error) => [error.message]);
+    const { verdict, lines } = compareWithList(summaryExceptions, seed, faults ?? []);
+    for (const line of lines) console.log(line);
+    if (faults === undefined && verdict === "passes") continue;
+    totals[verdict]++;
+    if (++failures % 25 === 0) console.log(`# Up to seed ${seed}: ${JSON.stringify(totals)}`);
   }
 } finally {
   await world.close();
 }
-console.log(`${totals.wrong} of ${totals.failures} reports are wrong.`);
-console.log(
-  `Terraform's next plan equals the remainder in ${totals.equal}, lacks needless changes in ${totals.fewer}, has unknown values again in ${totals.more}, and fails in ${totals.unplanned}.`,
-);
-process.exitCode = totals.wrong > 0 ? 1 : 0;
+console.log(`${wanted} reports: ${totals.passes} right, ${totals.listed} listed, ${totals.fails} wrong.`);
+process.exitCode = totals.fails > 0 ? 1 : 0;

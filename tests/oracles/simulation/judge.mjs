@@ -1,12 +1,13 @@
 // Compares two outcomes by what is in the cloud. A fault is `{ kind, owner, text }`.
 //
+// The limits that the comments quote are in docs/reference/known-differences.md.
 // The `context` has the commit's `graph`, the `graphs` of all commits so far, the `way` to apply, and the `trouble` if it has struck.
 import { nodeOf } from "../../support/cloud/graph.mjs";
 import { argumentNames } from "../../support/cloud/provider.mjs";
 import { numberPattern } from "../../support/cloud/spellings.mjs";
 import { plannedLosses } from "./messages.mjs";
 import { hasOwner, lineOf, nameOfCall, nodeIdOf, parentsOf } from "./owners.mjs";
-import { ignoredLifecycles, isHarmOfStaging, lostTriggers, splitSecrets } from "./staging-harms.mjs";
+import { ignoredLifecycles, lostTriggers, splitSecrets } from "./staging-harms.mjs";
 
 export const hasFault = (faults, { text }) => faults.some((each) => each.text === text);
 const onlyIn = (one, other) => one.filter((fault) => !hasFault(other, fault));
@@ -22,7 +23,7 @@ export function findWorse(ours, control, context) {
   const hasFailedFirst = context.trouble?.kind === "failure";
   const faults = [
     ...lostData(ours, control, context),
-    ...ownFailures(ours, control, context),
+    ...ownFailures(ours, control),
     ...(ours.error === undefined ? ownMismatches(ours, control) : worseAfterFailure(ours, control, context)),
     ...(hasFailedFirst ? worseAfterFailure(ours.applies[0], control.applies[0], context) : []),
     ...(haveSucceeded ? otherResults(ours, control, context) : []),
@@ -91,10 +92,9 @@ function hasFinished(control, { owner, call }) {
   return isDone && !failuresOf(control).some((failure) => nodeIdOf(failure) === nodeIdOf({ owner }));
 }
 
-function ownFailures(ours, control, { trouble }) {
-  // A control whose stages have stored different passwords has done the harm that landform fails rather than do.
+function ownFailures(ours, control) {
+  // "Rounds can refuse what two applies with -target would do", if those store different passwords.
   if (ours.error?.startsWith("Ephemeral value would differ") && splitSecrets(control.objects).length > 0) return [];
-  if (trouble === undefined && splitSecrets(control.objects, control.before).some(isHarmOfStaging)) return [];
   return failuresOf(ours).filter((failure) => hasFinished(control, failure));
 }
 
@@ -137,21 +137,18 @@ function worseAfterFailure(ours, control, { graphs }) {
   return [...onlyIn(untracked(ours), untracked(control)), ...down];
 }
 
-function otherResults(ours, control, { graph, way, trouble }) {
+function otherResults(ours, control, { graph }) {
   const [here, there] = [ours, control].map((outcome) => describeObjects(outcome, graph));
   const mismatches = mismatchesOf(ours).filter(({ kind }) => kind !== "ignored");
   const differences = [
     ...onlyIn(there, here).map(({ owner, text }) => ({ kind: "other", owner, text: `only the control has ${text}` })),
     ...onlyIn(here, there).map(({ owner, text }) => ({ kind: "other", owner, text: `the control lacks ${text}` })),
   ];
-  // No tool carries a trigger or an ephemeral value from a failed command to the next.
-  const hidden = ({ objects, before }) =>
-    trouble ? [] : [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
+  const hidden = ({ objects, before }) => [...lostTriggers(objects, before, graph), ...splitSecrets(objects, before)];
   return [
     // A lost object is a fault already, and makes the values that others have from it outdated.
     ...differences.filter((fault) => !mismatches.some((each) => concerns(each, fault, { graphs: [graph] }))),
-    // Rounds plan fewer needless replacements than the control, and an object that no plan replaces keeps its password.
-    ...onlyIn(hidden(ours), hidden(control)).filter((fault) => way === "direct" || isHarmOfStaging(fault)),
+    ...onlyIn(hidden(ours), hidden(control)),
   ];
 }
 

@@ -1,6 +1,6 @@
 // Compares what landform says with what has happened. These rules need no control.
 import { mismatchesOf } from "./judge.mjs";
-import { advisedReplacements, hasDeferred, namedIneffectiveUpdates, namedLosses } from "./messages.mjs";
+import { advisedReplacements, namedIneffectiveUpdates, namedLosses } from "./messages.mjs";
 import { hasOwner, nameOfCall, ownersIn, parentsOf } from "./owners.mjs";
 
 /** The faults in what the plans and the applies of an outcome have reported. */
@@ -26,7 +26,8 @@ export function isNamed({ kind, owner }, { applies }) {
 function hiddenFailure({ struck, applies: [{ code, calls }] }) {
   if (struck === undefined || code !== 0) return [];
   const isRetried = calls.some((call) => nameOfCall(call) === nameOfCall(struck) && !call.error);
-  return struck.operation !== "update" && isRetried ? [] : ["the apply succeeds although a call has failed"];
+  // The apply tries to delete an object in use again (docs/concepts/applies.md).
+  return struck.operation === "delete" && isRetried ? [] : ["the apply succeeds although a call has failed"];
 }
 
 /** The unchanged objects that have gone with a replaced one, in an apply that succeeds and does not name them. */
@@ -49,8 +50,7 @@ function falseAlarms(apply) {
   const writesOf = (owner) => apply.calls.filter((call) => call.owner === owner).length;
   return [
     ...namedLosses(apply).filter((owner) => writesOf(owner) === 0),
-    // A later round stores what it reads, so the state no longer shows what an update has asked for.
-    ...namedIneffectiveUpdates(apply).filter((owner) => writesOf(owner) <= 1 && !hasDeferred(apply)),
+    ...namedIneffectiveUpdates(apply).filter((owner) => writesOf(owner) <= 1),
   ]
     .filter(isIntact)
     .map((owner) => `a report names ${owner}, which is intact`);

@@ -4,7 +4,9 @@
 //   equal, better  It is no worse than the control.
 //   named          It is worse, but landform names the object and a cure, and the cure works.
 //   staged         It is worse, but so is the control if it applies the upstream changes first.
+//   listed         It is broken, and `exceptions.mjs` says why.
 //   broken         It is worse in another way, goes beyond its plan, hides a loss, or lets an object wait for unrelated work.
+//                  Or it is listed, and has no such fault.
 //
 // With --retry, each failed or killed apply is repeated, and its advice is followed. `retry-trial.mjs` has the promises.
 //   kept           The history keeps them.
@@ -12,7 +14,7 @@
 //   broken         It breaks one, or it is listed and does not.
 //
 // Usage: npm run simulate -- [OPTIONS] [SEED|FIRST-LAST...]      The default is 10001-10200.
-//   --exact          Compares `exact = true` with Terraform instead. A history is equal, has a known difference, or is different.
+//   --exact          Compares `exact = true` with Terraform instead. A history is equal, has a known difference, is listed, or differs.
 //   --retry          Judges retries instead.
 //   --release=BIN    With --retry, the `bin/landform` of the release with which losses and refusals are compared.
 //   --terraform      Terraform is the control of the default apply.
@@ -28,8 +30,10 @@ import { codeOf } from "../../support/cloud/code.mjs";
 import { generateHistory } from "../../support/cloud/history.mjs";
 import { spellings } from "../../support/cloud/spellings.mjs";
 import { varyHistory } from "../../support/cloud/variations.mjs";
+import { compareWithList } from "../compare-with-list.mjs";
 import { DefaultTrial } from "./default-trial.mjs";
 import { ExactTrial } from "./exact-trial.mjs";
+import { defaultExceptions, exactExceptions } from "./exceptions.mjs";
 import { retryExceptions } from "./retry-exceptions.mjs";
 import { RetryTrial } from "./retry-trial.mjs";
 import { shrink } from "./shrink.mjs";
@@ -63,6 +67,7 @@ if (options.retry && options.exact) throw new Error("--retry judges the default 
 if (options.release !== undefined && !options.retry) throw new Error("--release needs --retry.");
 
 const Trial = chooseTrial();
+const exceptions = chooseExceptions();
 const worstVerdict = Trial.verdicts.at(-1);
 const log = options.verbose ? console.log : () => {};
 const world = new World(options.shrink ? undefined : log);
@@ -78,7 +83,7 @@ try {
     const history = varyHistory(generateHistory(seed), options.spelling);
     if (options.way && !options.way.includes(history.way)) continue;
     const result = await play(history, printFaults);
-    verdicts.push(options.retry ? withException(seed, result) : result.verdict);
+    verdicts.push(withExceptions(seed, result));
     for (const [name, count] of result.counts.flatMap(Object.entries))
       retryCounts[name] = (retryCounts[name] ?? 0) + count;
     totals.applies += result.applies.length;
@@ -100,12 +105,19 @@ function chooseTrial() {
   return options.exact ? ExactTrial : DefaultTrial;
 }
 
-function withException(seed, { verdict, faults }) {
-  const exception = retryExceptions[seed];
-  if (exception === undefined) return verdict;
-  const isAsListed = faults.length > 0 && faults.every(({ text }) => exception.fault.test(text));
-  console.log(isAsListed ? `${seed} listed: ${exception.reason}` : `${seed} does not have the listed fault alone.`);
-  return isAsListed ? "listed" : "broken";
+/** With another spelling, a seed has another history. */
+function chooseExceptions() {
+  if (options.spelling !== undefined) return [];
+  if (options.retry) return retryExceptions;
+  if (options.exact) return exactExceptions;
+  return options.terraform ? [] : defaultExceptions;
+}
+
+function withExceptions(seed, { verdict, faults }) {
+  const texts = verdict === worstVerdict ? faults.map(({ text }) => text) : [];
+  const comparison = compareWithList(exceptions, seed, texts);
+  for (const line of comparison.lines) console.log(line);
+  return { passes: verdict, listed: "listed", fails: worstVerdict }[comparison.verdict];
 }
 
 function printRetryCounts({ commits, retried, advised, unadvised, ...refusals }) {

@@ -13,7 +13,7 @@ const variables = { TF_VAR_key: "p", TF_VAR_name: "name" };
 export async function compareSeed(seed, { run, write }, { queries = 8, plans = 2 } = {}) {
   const { files, blocks, subjects, instances } = generateRepository(seed);
   const random = createRandom(seed);
-  const counts = { queries: 0, users: 0, certain: 0, needless: 0, plans: 0, changes: 0, onlyUnknown: 0 };
+  const counts = { queries: 0, users: 0, certain: 0, needless: 0, plans: 0, changes: 0 };
   const problems = [];
   const succeed = async (args, env) => {
     const { code, stdout, stderr } = await run(args, env);
@@ -56,19 +56,20 @@ export async function compareSeed(seed, { run, write }, { queries = 8, plans = 2
     counts.plans++;
     counts.changes += changed.filter((address) => address !== subject).length;
     const unlisted = changed.filter((object) => object !== subject && !listed.has(object.replaceAll(/\[.*?\]/g, "")));
-    if (unlisted.length === 0) continue;
-
-    // `try` and `lookup` give an unknown value if any part of their argument is unknown, also one that they do not select.
-    // An object behind them is planned, but takes nothing: the apply leaves it as it was.
-    const before = [];
-    for (const object of unlisted) before.push(await succeed(["state", "show", object]));
-    await succeed(["apply", "-all", "-auto-approve", `-replace=${subject}`], variables);
-    for (const [index, object] of unlisted.entries()) {
-      if ((await succeed(["state", "show", object])) === before[index]) counts.onlyUnknown++;
-      else problems.push(`${subject}: the plan changes ${object}`);
-    }
+    for (const object of unlisted) problems.push(`${subject}: the plan changes ${object}`);
   }
   return { problems, counts };
+}
+
+/** The problems in the answer for an example of `doubtedForms`, whose output takes nothing from the subject. */
+export async function compareForm(expression, { run, write }) {
+  write({
+    "main.tf": `resource "terraform_data" "keyed" { for_each = toset(["p", "q"]) }
+      locals { ids = { p = terraform_data.keyed["p"].id, q = terraform_data.keyed["q"].id } }
+      output "decoy" { value = ${expression} }`,
+  });
+  const { stdout } = await run(["uses", "-json", 'terraform_data.keyed["p"].id']);
+  return JSON.parse(stdout).uses.map(({ address, certain }) => `${certain ? "lists" : "needlessly doubts"} ${address}`);
 }
 
 const rootOf = (address) => address.split(":")[0];

@@ -1,4 +1,5 @@
 // Random expressions, each with the model of its value. No choice depends on a model, so one seed always gives one text.
+import { doubtedForms } from "./exceptions.mjs";
 import { adding, both, constant, mapParts, nullTest, oneOf, suspicion, whole } from "./values.mjs";
 
 /** The shapes that a variable can have, with their types. Lists have two elements, and maps the keys `p` and `q`. */
@@ -10,7 +11,11 @@ export const types = {
 };
 
 export const term = (text, value) => ({ text, value });
-const blurred = (value) => adding(value, suspicion(value));
+
+/** `value`, in which the parts of `suspected` may be doubted as long as `form` is listed. */
+function blurredIfListed(form, value, suspected = value) {
+  return doubtedForms.some(({ cases }) => cases.includes(form)) ? adding(value, suspicion(suspected)) : value;
+}
 
 /** `symbols` has the terms that are in scope, by their shapes. The result gives a term of a shape. */
 export function expressionsOver(symbols, random) {
@@ -34,11 +39,14 @@ export function expressionsOver(symbols, random) {
   const objects = (of, shape, inner) => [
     (p = of(inner), q = of(inner)) => term(`{ p = ${p.text}, q = ${q.text} }`, { p: p.value, q: q.value }),
     (x = of(shape), k = key(), y = of(inner)) =>
-      term(`merge(${x.text}, { ${k} = ${y.text} })`, { ...x.value, [k]: adding(y.value, suspicion(x.value[k])) }),
+      term(`merge(${x.text}, { ${k} = ${y.text} })`, {
+        ...x.value,
+        [k]: blurredIfListed("merge", y.value, x.value[k]),
+      }),
     (p = of(inner), q = of(inner)) => term(`merge({ p = ${p.text} }, { q = ${q.text} })`, { p: p.value, q: q.value }),
-    (x = of(shape)) => term(`{ for k, v in ${x.text} : k => v }`, blurred(x.value)),
+    (x = of(shape)) => term(`{ for k, v in ${x.text} : k => v }`, x.value),
   ];
-  const attributes = (instances, name) => blurred(mapParts(instances, (instance) => instance[name]));
+  const attributes = (instances, name) => mapParts(instances, (instance) => instance[name]);
 
   // The first form of a shape needs only simpler shapes.
   const forms = {
@@ -59,9 +67,12 @@ export function expressionsOver(symbols, random) {
       (x = of("counted"), name = attribute()) => term(`(${x.text}[*].${name})`, attributes(x.value, name)),
       (x = of("counted"), name = attribute()) => term(`(${x.text}.*.${name})`, attributes(x.value, name)),
       (x = of("keyed"), name = attribute()) =>
-        term(`[for v in ${x.text} : v.${name}]`, Object.values(attributes(x.value, name))),
-      (x = of("list")) => term(`[for v in ${x.text} : upper(v)]`, blurred(x.value)),
-      (x = of("pair")) => term(`values(${x.text})`, blurred([x.value.p, x.value.q])),
+        term(
+          `[for v in ${x.text} : v.${name}]`,
+          blurredIfListed("for over a map", Object.values(attributes(x.value, name))),
+        ),
+      (x = of("list")) => term(`[for v in ${x.text} : upper(v)]`, x.value),
+      (x = of("pair")) => term(`values(${x.text})`, blurredIfListed("values", [x.value.p, x.value.q])),
       ...choices(of, "list"),
     ],
     pair: (of) => [
@@ -69,7 +80,7 @@ export function expressionsOver(symbols, random) {
       (x = of("keyed"), name = attribute()) =>
         term(`{ for k, v in ${x.text} : k => v.${name} }`, attributes(x.value, name)),
       (x = of("pair")) => term(`{ for k, v in ${x.text} : (k == "p" ? "q" : "p") => v }`, swapped(x.value)),
-      (x = of("pair")) => term(`jsondecode(jsonencode(${x.text}))`, blurred(x.value)),
+      (x = of("pair")) => term(`jsondecode(jsonencode(${x.text}))`, blurredIfListed("jsondecode", x.value)),
       ...selections(of, "nest"),
       ...choices(of, "pair"),
     ],
@@ -89,6 +100,7 @@ export function expressionsOver(symbols, random) {
   return generate;
 }
 
+/** A block may use a value "if a key is not known" (docs/guides/many-states.md), and these keys are computed. */
 function swapped({ p, q }) {
-  return blurred({ p: q, q: p });
+  return adding({ p: q, q: p }, suspicion(p, q));
 }

@@ -1,7 +1,7 @@
 // Generates the blocks of one module, and notes what each of them takes.
 import { createRandom } from "../../support/random.mjs";
 import { expressionsOver, term, types } from "./expressions.mjs";
-import { adding, constant, mapParts, named, optional, suspicion, whole } from "./values.mjs";
+import { constant, mapParts, named, suspicion, whole } from "./values.mjs";
 
 /** Blocks that need a cloud are in this file, which the plans do without. */
 export const cloudFile = "cloud.tf";
@@ -125,9 +125,9 @@ export class Module {
     if (kind === "for_each") {
       const [p, q, shared] = [shapes[0], shapes[0], shapes[1]].map((shape) => this.#generate(shape, 1));
       const lines = [`for_each = { p = ${p.text}, q = ${q.text} }`, "in0 = each.value", `in1 = ${shared.text}`];
-      call(folder, lines, [optional(p.value, q.value)]);
+      call(folder, lines, []);
       for (const [key, { value }] of Object.entries({ p, q }))
-        for (const output of instantiate(folder, [adding(value, suspicion(p.value, q.value)), shared.value]))
+        for (const output of instantiate(folder, [value, shared.value]))
           this.offer(output.shape, `module.${folder}["${key}"].${output.name}`, output.value);
       return;
     }
@@ -158,11 +158,11 @@ export class Module {
       ],
       (x = of("keyed")) => [
         [`for_each = ${x.text}`, "input = each.value.id"],
-        [x.value.p.id, x.value.q.id, optional(x.value)],
+        [x.value.p.id, x.value.q.id],
       ],
       (x = this.#symbols[this.#random.pick(["instance", "keyed", "counted"])][0]) => [
         [`depends_on = [${x.text}]`],
-        [this.#subject(x.text, constant), optional(x.value)],
+        [x.value],
       ],
       (x = of("string")) => [
         [

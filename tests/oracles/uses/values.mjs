@@ -45,16 +45,10 @@ export function suspicion(...values) {
   return new Leaf({ doubted: [...takes, ...sure, ...doubted] });
 }
 
-/** A use for which every answer is right. */
-export function optional(...values) {
-  const { doubted } = suspicion(...values);
-  return new Leaf({ sure: doubted, doubted });
-}
-
-/** `value != null` takes no part of the value. It may count for a subject that is all of it. */
+/** `value != null` takes no part of the value. It uses only a subject that is all of it. */
 export function nullTest(value) {
   const leaves = leavesOf(value);
-  return new Leaf({ sure: inAll(leaves, "sure"), doubted: [...inAll(leaves, "sure"), ...inAll(leaves, "doubted")] });
+  return new Leaf({ takes: inAll(leaves, "takes"), sure: inAll(leaves, "sure"), doubted: inAll(leaves, "doubted") });
 }
 
 /** The two sides of a condition, which both count. */
