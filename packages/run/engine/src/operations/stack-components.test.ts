@@ -102,6 +102,11 @@ describe("order", () => {
     const modules = { app: object("x", "count = 2"), "landform.hcl": 'lifecycle "*.test_object.x" { rollout = 1 }' };
     expect(await deployment().run(component("app"), modules)).toEqual(["Rollouts are not supported in a Stack"]);
   });
+
+  it("accepts a rule without a rollout", async () => {
+    const modules = { app: object("x"), "landform.hcl": 'lifecycle "*.test_object.x" { prevent_destroy = true }' };
+    expect(await deployment().run(component("app"), modules)).toEqual(["create x"]);
+  });
 });
 
 describe("a provider that is configured from a component", () => {

@@ -100,6 +100,12 @@ export class TestFleet {
     for (const [id, { name }] of this.cloud.objects) if (names.includes(name ?? "")) this.cloud.objects.delete(id);
   }
 
+  /** Taint the `test_object` instances with these names, such as `n[0]`. */
+  taint(...names: readonly string[]): void {
+    const addresses = names.map((name) => `test_object.${name}`);
+    this.editState(addresses, (object) => ({ ...object, status: "tainted" }));
+  }
+
   /** Edit the stored objects at `addresses`. An undefined result removes them. */
   editState(addresses: readonly string[], edit: (object: StoredObject) => StoredObject | undefined): void {
     const state = new WorkingState(this.state);
@@ -121,6 +127,27 @@ export function counted(name: string, body: string, count = "3"): string {
 
 export function single(name: string, body: string): string {
   return `resource "test_object" "${name}" {\n  name = "${name}"\n  ${body}\n}\n`;
+}
+
+/** A data source for each instance of `test_object.n`. */
+export function memberChecks(name = "h${count.index}", body = ""): string {
+  return `data "test_data" "h" {\n count = length(test_object.n)\n name = "${name}"\n depends_on = [test_object.n]\n ${body}\n}\n`;
+}
+
+/** One data source for all instances of `test_object.n`. */
+export const clusterCheck = `data "test_data" "cluster" {\n name = "cluster"\n depends_on = [test_object.n]\n}\n`;
+
+/** The kinds of the records in `state`, by address without the type. */
+export function recordKinds({ records }: State): Record<string, string> {
+  return Object.fromEntries(
+    Array.from(records ?? [], ([address, own]) => [
+      address.replace(/(data\.test_data|test_object)\./, ""),
+      own
+        .map(({ kind }) => kind)
+        .sort()
+        .join(" "),
+    ]),
+  );
 }
 
 export function rolloutRule(label: string, size = 1, listed: readonly string[] = []): string {

@@ -363,7 +363,7 @@ describe("the checks of the other members", () => {
       return (await fleet.roll("2")).log.match(/read/g)?.length;
     };
     // Each member is read once at the start, once in its wave, and eight others are read before each later wave.
-    expect([await reads(12), await reads(24), await reads(36)]).toEqual([112, 232, 352]);
+    expect([await reads(11), await reads(13)]).toEqual([102, 122]);
   });
 });
 

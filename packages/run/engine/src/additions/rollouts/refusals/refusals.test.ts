@@ -5,6 +5,7 @@ import { counted, rolloutRule, single, TestFleet } from "../../../testing/fleet-
 const nodes = counted("n", "fixed = var.v");
 const rule = (...listed: string[]) => rolloutRule("test_object.n", 1, listed);
 const cluster = `data "test_data" "c" {\n name = "cluster"\n depends_on = [test_object.n]\n}\n`;
+const modules = { "m/main.tf": `variable "v" {}\n${nodes}`, "c/main.tf": 'data "test_data" "c" { name = "c" }' };
 
 const cases = [
   {
@@ -81,6 +82,61 @@ const cases = [
     says: /module.m.test_object.n\[0\] is also part of the rollout of module.m,/,
   },
   {
+    name: "a whole block of siblings as a trigger",
+    main: counted("t", "value = var.v") + counted("n", "lifecycle { replace_triggered_by = [test_object.t] }"),
+    rules: rule("test_object.t"),
+    says: /test_object.n\[0\] is replaced because of test_object.t\[1\],/,
+  },
+  {
+    name: "a second rule with smaller waves for the same members",
+    main: nodes,
+    rules: rolloutRule("test_object.n", 2) + rolloutRule("*.n"),
+    says: /test_object.n\[0\] is also part of the rollout of test_object.n,/,
+  },
+  {
+    name: "an object between a rollout and a later one",
+    main: nodes + single("list", "value = test_object.n[*].id") + counted("w", "value = test_object.list.result"),
+    rules: rolloutRule("test_object.w") + rule(),
+    says: /main.tf:\S+ Cannot roll out test_object.w; The members need test_object.list, which depends on the rollout of test_object.n,/,
+  },
+  {
+    name: "a read of all members that each sibling needs",
+    main: nodes + cluster + counted("a", "value = data.test_data.c.result"),
+    rules: rule("test_object.a"),
+    says: /data.test_data.c has to wait for all members.*so that each wave reads it/,
+  },
+  {
+    name: "a provider of the siblings that all members configure",
+    main: `${nodes}provider "test" {\n alias = "b"\n region = join("", test_object.n[*].id)\n}\n${counted("a", "provider = test.b\n value = var.v")}`,
+    rules: rule("test_object.a"),
+    says: /provider\S+\.b has to wait for all members.*Take the objects that use it out/,
+  },
+  {
+    name: "a check that an exclusion leaves out",
+    main: nodes + cluster,
+    rules: rule("data.test_data.c"),
+    options: { request: { excludes: ["data.test_data.c"] } },
+    says: /would not read it.*-exclude/,
+  },
+  {
+    name: "a check in a check block",
+    main: `${nodes}check "up" {\n${cluster} assert {\n condition = var.v != ""\n error_message = "No."\n}\n}`,
+    rules: rule("data.test_data.c"),
+    says: /data.test_data.c is in rollout_with, but the failures of a check block stop nothing/,
+  },
+  {
+    name: "a listed module whose only check planning reads",
+    main: `${nodes}module "c" { source = "./c" }`,
+    rules: rule("module.c"),
+    says: /module.c.data.test_data.c is in rollout_with, but this apply would not read it/,
+  },
+  {
+    name: "a named check that planning reads, beside a pending one",
+    main: `${nodes}${cluster}data "test_data" "early" { name = "early" }`,
+    rules: rule("data.*"),
+    says: /data.test_data.early is in rollout_with, but this apply would not read it/,
+  },
+  {
     name: "deferred changes",
     main: `${nodes}resource "test_suffix" "s" { keepers = var.v }\nresource "test_disk" "late" { count = length(test_suffix.s.id) }`,
     options: { request: { allowDeferral: true } },
@@ -105,7 +161,7 @@ const cases = [
 
 describe("a plan with several waves", () => {
   it.each(cases)("is refused for $name", async ({ main, rules = rule(), options, says }) => {
-    const fleet = new TestFleet({ "main.tf": main, "landform.hcl": rules, "m/main.tf": `variable "v" {}\n${nodes}` });
+    const fleet = new TestFleet({ "main.tf": main, "landform.hcl": rules, ...modules });
     const first = { ...options, request: { allowDeferral: true } };
     for (let round = 0; round < 2; round++) await fleet.roll("1", first);
     const { plan, diagnostics, log } = await fleet.roll("2", options);
