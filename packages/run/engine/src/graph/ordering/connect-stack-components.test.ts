@@ -24,6 +24,14 @@ describe("a failure", () => {
     expect(await run(chain, modules, destroy)).toEqual(["destroy x", "Destruction failed"]);
   });
 
+  it("upstream keeps a dependent without variables from destroying an object", async () => {
+    const { run, cloud } = deployment();
+    const stack = component("base") + component("app", "depends_on = [component.base]");
+    await run(stack, { base: "", app: object("x") });
+    cloud.failing.add("create a");
+    expect(await run(stack, { base: object("a"), "app/main.tf": "" })).toEqual(["create a", "Creation failed"]);
+  });
+
   it("upstream keeps a dependent from forgetting an object", async () => {
     const { run, cloud, stored } = deployment();
     await run(chain, { base: output(1), app: object("x") });

@@ -67,5 +67,6 @@ describe("the key of a removed block", () => {
 });
 
 it("reports keys of a component that cannot be evaluated, and no unclaimed instance", async () => {
-  expect(await outcomeOf(edit(component("app", "for_each = 1"), us))).toBe("error: Invalid for_each argument");
+  const stack = `${component("app", "for_each = var.keys")}variable "keys" {\ntype = set(string)\ndefault = null\n}`;
+  expect(await outcomeOf(edit(stack, us))).toBe("error: Invalid for_each argument");
 });
