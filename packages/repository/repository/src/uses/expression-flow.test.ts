@@ -1,8 +1,8 @@
 import { bool, listOf, mapOf, objectOf, setOf, string } from "@landform/cty";
-import { parseExpression } from "@landform/hcl";
+import { parseExpression, parseJsonExpression } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
 import { flowOf } from "./expression-flow.js";
-import { converted, record, subjectAt, tracesIn, unrelated } from "./flow.js";
+import { converted, record, recordOf, subjectAt, tracesIn, unrelated } from "./flow.js";
 
 /** The values of which a part is the subject. `s` is all of it, and `x` has none of it. */
 const subjectPaths = { s: [], o: ["id"], deep: ["a", "id"], l: ["1"] };
@@ -16,13 +16,14 @@ const locals = {
   decoded: "jsondecode(jsonencode(ids))",
 };
 
-function flowOfText(text, named = {}) {
+function flowOfText(text, named = {}, parse = parseExpression) {
   const flowOfName = (name) => {
     if (name in subjectPaths) return subjectAt(subjectPaths[name]);
     return name in locals ? flowOfText(locals[name]) : (named[name] ?? unrelated);
   };
-  const resolve = ({ root }) => ({ flow: flowOfName(root), stepsTaken: 0 });
-  return flowOf(parseExpression(text, "").value, { resolve });
+  const resolve = ({ root, steps }) =>
+    root === "local" ? { flow: flowOfName(steps[0].name), stepsTaken: 1 } : { flow: flowOfName(root), stepsTaken: 0 };
+  return flowOf(parse(text, "").value, { resolve });
 }
 
 /** "yes" if the value takes the subject, "no" if it cannot, and otherwise the reason for the doubt. */
@@ -47,7 +48,7 @@ it("follows the subject through references and operators", () =>
   expectVerdicts({
     yes: [
       's | s.a | s[0] | s[x] | o | o.id | o["id"] | o.id.more | deep.a | deep.a.id | l[1] | l["1"] | ids | list[1]',
-      'ids.first | (ids).first | "${ids}".first | x[s] | list[s] | x[ids] | [ids][0].first',
+      'ids.first | local.ids.first | (ids).first | "${ids}".first | x[s] | list[s] | x[ids] | [ids][0].first',
       "-s | !ids | s + 1 | 1 + ids | ids == 1 | ids == x | s == null | null == s | (s ? ids : x) == null",
       "s ? 1 : 2 | x ? s : 1 | x ? 1 : s | (ids ? x : x).a | (x ? ids : {}).first",
       '"a${s}" | "a${ids}" | "%{for v in list}${v}%{endfor}" | [ids[x], ids.first]',
@@ -77,7 +78,7 @@ it("follows the subject through splats", () =>
   expectVerdicts({
     yes: [
       "s[*].a | items[*].id | items.*.id | ids[*].first | o[*].id | (items[*].id)[0] | (ids[*].first)[0] | l[*]",
-      "[items][*][*].id | [list][*][1] | [x][*][s] | length(filtered[*].a) | (s ? [] : [])[*].a | s[*] == null",
+      "(items[*])[*].id | [items][*][*].id | [list][*][1] | [x][*][s] | length(filtered[*].a) | (s ? [] : [])[*].a | s[*] == null",
     ],
     "computed-key": ["[list][*][x] | (list[*])[x]"],
     no: [
@@ -130,7 +131,7 @@ it("follows the subject through functions that select or pass on", () => {
     "computed-key": ["lookup(ids, x) | element(list, 2) | element(list, x) | element(l, 1) | keys(byKey)[0]"],
     no: [
       ...passing.map((name) => `${name}(ids).second`),
-      'lookup(ids, "second") | lookup(ids, "second", 1) | core::lookup(ids, "second") | element(list, 0) | element(l, 0)',
+      'lookup(ids, "second") | lookup(ids, "second", 1) | core::lookup(ids, "second") | element(list, 0) | element(x, 1) | can() | element(l, 0)',
       "try(x, ids).second | one(items).name | can(ids) | can(x) | length(ids) | length(deep) | keys(ids) | timestamp()",
       "try([ids]...).second | try(x, [ids]...).second",
     ],
@@ -238,6 +239,8 @@ it("follows the subject through a conversion to a type", () => {
 it.each([
   { text: "[s, s]", want: [2, 5] },
   { text: "upper(ids)", want: [7] },
+  { text: "[for v in [s, s] : v]", want: [20] },
+  { text: "[for v in [s, s, s] : v]", want: [23] },
   { text: "[for v in list : v]", want: [18] },
   { text: "f(s, ids).a", want: [3, 6] },
 ])("has one trace for the last reference on each way: $text", ({ text, want }) => {
@@ -255,6 +258,7 @@ describe("a member that a value is known to lack", () => {
   it("is reported", () => {
     const texts = [
       'outputs.gone | outputs["gone"] | (outputs).gone | [outputs][*].gone | lookup(outputs, "gone") | upper(outputs.gone)',
+      "one([outputs]).gone",
       "x ? outputs.gone : 1 | f(x) ? outputs.gone : 1 | outputs.gone && can(x) | format(x, x, outputs.gone)",
       'scan(x) && outputs.gone | cancel(x) && outputs.gone | lookup(x, "a", outputs.gone) | [for v in x : outputs.gone if x]',
     ].flatMap(expressionsIn);
@@ -270,6 +274,43 @@ describe("a member that a value is known to lack", () => {
     expect(texts.filter((text) => missingIn(text).length > 0)).toEqual([]);
   });
 });
+
+it("follows the subject through JSON syntax, where each string is a template", () => {
+  const fromJson = (value) => flowOfText(JSON.stringify(value), {}, parseJsonExpression);
+  const named = { json: fromJson({ a: [1, "${s}"], b: null }), keyed: fromJson({ "${s}": 1 }) };
+  expectVerdicts({ yes: ["json | json.a[1] | keys(keyed)"], no: ["json.a[0] | json.b | keys(json)"] }, named);
+});
+
+it("knows whether a result is a list, which a splat does not wrap", () => {
+  const named = {
+    each: recordOf({ key: unrelated, value: subjectAt([]) }),
+    twelfth: subjectAt(["12", "id"]),
+    v2: subjectAt(["v2"]),
+    second: subjectAt(["2nd"]),
+    map: converted(flowOfText("ids"), mapOf(string)),
+  };
+  expectVerdicts(
+    {
+      yes: [
+        'each[*].value | twelfth[*].id | v2[*].v2 | second[*]["2nd"] | map[*].first | flatten(flatten([items]))[*].id',
+      ],
+      "computed-key": ["zipmap(x, list)[*].a"],
+      no: ["each[*].key | map[*].second"],
+    },
+    named,
+  );
+});
+
+it("lets what filters a list decide the element that is taken from it", () =>
+  expectVerdicts({
+    yes: [
+      "one(filtered) | one([for v in x : v if v.id == s]).name | max(filtered...) | merge([for v in x : v if s]...).a",
+    ],
+    no: [
+      "one([for v in items : v if x]).name | merge([for v in items : v if x]...).name | one(items[*].name)",
+      "concat([for v in items : [v.name]]...) | merge(values({ a = ids })...).second | one(keys(ids))",
+    ],
+  }));
 
 it("ends at a value that contains itself", () => {
   const cycle = record(["self", "id"], (name) => (name === "self" ? cycle : subjectAt([])));

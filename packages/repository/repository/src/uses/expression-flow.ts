@@ -34,7 +34,7 @@ import {
   unrelated,
   whole,
 } from "./flow.js";
-import { functionFlow, merged, unknownResult } from "./function-flow.js";
+import { anyElementOf, functionFlow, merged, unknownResult } from "./function-flow.js";
 
 /** Gives the names in an expression their flows. */
 export interface FlowScope {
@@ -192,7 +192,7 @@ function callFlow({ name: written, args, expandLast, range }: FunctionCallExpres
   if (name === "can" && from?.kind === "traversal") return whole(ownTraces(first));
   const last = flows.at(-1) ?? unrelated;
   // An expanded list may be empty.
-  return functionFlow(name, expandLast ? flows.with(-1, either([unrelated, memberOf(last, everyKey)])) : flows);
+  return functionFlow(name, expandLast ? flows.with(-1, either([unrelated, anyElementOf(last)])) : flows);
 }
 
 function objectFlow(items: readonly ObjectItem[], scope: FlowScope): Flow {

@@ -44,7 +44,7 @@ export function functionFlow(name: string, args: readonly Flow[]): Flow {
     case "keys":
       return listFrom(first, (entry) => entry.key);
     case "one":
-      return memberOf(first, everyKey);
+      return anyElementOf(first);
     case "toset":
     case "setunion":
     case "compact":
@@ -82,6 +82,12 @@ export function unknownResult(name: string, args: readonly Flow[]): Flow {
 /** What decides which members a collection has. */
 export function sizeOf(flow: Flow): Flow {
   return madeFrom(entryOf(flow, everyKey).key);
+}
+
+/** An element that is taken out of a list also depends on what decides the list's members, such as a loop's condition. */
+export function anyElementOf(list: Flow): Flow {
+  const [element, size] = [memberOf(list, everyKey), sizeOf(list)];
+  return size === unrelated ? element : either([element, size]);
 }
 
 /** A later object hides the members of earlier ones that it is known to have. */
