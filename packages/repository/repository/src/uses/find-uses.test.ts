@@ -1,6 +1,7 @@
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { findUses } from "./find-uses.js";
+import { linkedRoots } from "./linked-root.js";
 import { repositoryOf, taking, usersIn } from "./testdata/repository.js";
 
 const backend = (key) => `terraform {\nbackend "s3" {\nbucket = "b"\n${key ? `key = "${key}"` : ""}\n}\n}\n`;
@@ -137,6 +138,16 @@ it("follows the input blocks of the roots file", async () => {
   const app = ["id", "zone", "free"].map((name) => `variable "${name}" {}\n${taking(name, `var.${name}`)}`).join("");
   const rootsFile = `root "app" {\n${input("id", "id")}${input("zone", "zone")}}`;
   expect(await users({ ...net, "app/main.tf": app, "landform.roots.hcl": rootsFile })).toBe("app:id");
+});
+
+it("searches each root after those that it reads, so that a chain of roots does not deepen the stack", async () => {
+  const { picture } = await repositoryOf({
+    "a/main.tf": backend("a") + reading('"b"'),
+    "b/main.tf": `${backend("b")}variable "v" {}`,
+    "landform.roots.hcl": 'root "b" {\ninput "v" {\nroot = "net"\noutput = "id"\n}\n}',
+    ...net,
+  });
+  expect((await linkedRoots(picture)).map(({ source }) => source.name)).toEqual(["net", "b", "a"]);
 });
 
 it("ends on cycles of values and of roots", async () => {

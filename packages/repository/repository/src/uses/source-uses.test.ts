@@ -143,6 +143,24 @@ ${calls({ inner: "acme/vpc/aws//inner", hosted: "example.test/acme/vpc/aws", oth
     });
   });
 
+  it("is told apart from others in its repository, and from other repositories", () => {
+    const sources = {
+      top: "git::https://example.test/m.git//.",
+      ab: "git::https://example.test/m.git//ab",
+      a_b: "git::https://example.test/m.git//a/b",
+      hidden: "git::https://example.test/m.git//.ab",
+      archive: "https://example.test/m.zip",
+      other: "git::https://example.test/m.git/n",
+    };
+    return expectAnswers({ "main.tf": calls(sources) }, ["address"], {
+      "git::ssh://example.test/m//.": "module.top; module.ab; module.a_b; module.hidden",
+      "git::ssh://example.test/m//ab": "module.ab",
+      "s3::https://example.test/m.zip": "module.archive",
+      "git::https://example.test/m/n": "",
+      "git::https://example.test/m.git/n": "module.other",
+    });
+  });
+
   it("is found as the source of a unit", () => {
     const unit = (source) => `terraform { source = "${source}" }`;
     const files = {

@@ -52,6 +52,13 @@ it.each([
   expect((await usersIn(picture, "net:output.id")).replaceAll("app:", "")).toBe(want);
 });
 
+it("tells the instances of an expanded dependency apart", async () => {
+  const expanded = dependency('expansion { for_each = toset(["net", "other"]) }', '"../${each.key}"');
+  const inputs = 'inputs = { a = dependency.net["net"].outputs.id, b = dependency.net["other"].outputs.id }';
+  const { picture } = await repositoryWith(expanded + inputs, { "app/main.tf": module });
+  expect(await usersIn(picture, "net:output.id")).toBe("app:a");
+});
+
 describe("a unit whose source has not been fetched", () => {
   it.each([
     { inputs: `{ a = ${id}, b = 1 }`, want: "app:inputs.a" },
