@@ -20,6 +20,7 @@ it.each([
   ["module.m[0]", "Module instance keys not allowed", "Module instance address with keys is not allowed"],
   ["data.t.a", "Data source address not allowed", "Data source address is not allowed"],
   ["ephemeral.t.a", "Resource instance keys not allowed", "Ephemeral resource address is not allowed"],
+  ["t.a.id", "Resource instance keys not allowed", expect.any(String)],
   ["t", "Invalid address", "Invalid address"],
 ])("a removed block for %s", (text, inTerraform, inTofu) => {
   expect(read(text, { name: "terraform" })).toBe(inTerraform);

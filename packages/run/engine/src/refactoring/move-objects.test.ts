@@ -48,6 +48,7 @@ describe("moved blocks", () => {
     ["module.a > module.b", "module.a.module.n[1].t.x[2]", "module.b.module.n[1].t.x[2]"],
     ["module.a > module.b[0].module.c", "module.a[1].t.x", "module.b[0].module.c[1].t.x"],
     ["module.a[0].module.n > module.c", "module.a[0].module.n[1].t.x", "module.c[1].t.x"],
+    ["module.a > module.a.module.b", "module.a.t.x", "module.a.module.b.t.x"],
     ["module.a[0] > module.b", "module.a[0].t.x module.a[1].t.x", "module.b.t.x module.a[1].t.x"],
     ['module.a > module.a["k"]', "module.a.t.x module.a.t.y", 'module.a["k"].t.x module.a["k"].t.y'],
   ])("%s: %s", async (moves, stored, want) => {
@@ -103,6 +104,7 @@ describe("moved blocks", () => {
     ["", "module.a > module.b", "module.m[1].module.a[2].t.x", "module.m[1].module.b[2].t.x"],
     ["module.old > module.m", "t.a > t.b", "module.old[0].t.a", "module.m[0].t.b"],
     ["module.m > module.m[0]", "t.a > t.b", "module.m.t.a", "module.m[0].t.b"],
+    ["module.m[0].t.a > t.b", "t.a[0] > t.c", "module.m[0].t.a[0] module.m[0].t.a[1]", "module.m[0].t.c t.b[1]"],
     ["module.m[0].t.a > t.b", "t.x > t.a[0]", "module.m[0].t.x", "t.b[0]"],
     ["module.m[0].module.a > module.b", "t.x > module.a.t.x", "module.m[0].t.x", "module.b.t.x"],
     [

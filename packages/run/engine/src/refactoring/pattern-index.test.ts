@@ -1,6 +1,7 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { type MovePattern, mayBeSame, mayBeWithin } from "./move-pattern.js";
+import { type MovePattern, mayBeSame, mayBeWithin, patternOfInstance } from "./move-pattern.js";
 import { PatternIndex } from "./pattern-index.js";
 
 const step = fc.record({
@@ -19,4 +20,11 @@ it("finds what comparing with every pattern finds", async () => {
     );
   });
   await fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+it("finds an instance only under its own address", () => {
+  const addresses = ["t.a[0]", "t.a[1]", "t.b[0]", "module.m.t.a[0]"];
+  const index = new PatternIndex();
+  for (const text of addresses) index.add(patternOfInstance(parseAbsResourceInstance(text)), { text });
+  expect(index.overlapping(patternOfInstance(parseAbsResourceInstance("t.a[0]")))).toEqual([{ text: "t.a[0]" }]);
 });

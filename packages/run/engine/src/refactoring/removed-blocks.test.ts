@@ -39,3 +39,7 @@ it("chooses among duplicate blocks whose provisioners run", async () => {
   expect(provisioningRemovalOf(blocks, address, tofu)).toBe(blocks[0]);
   expect(provisioningRemovalOf(blocks, address, terraform)).toBe(blocks[1]);
 });
+
+it("runs no provisioners of a module's block in Terraform", async () => {
+  expect(provisioningRemovalOf(await blocksIn(removed(module, true)), address, terraform)).toBeUndefined();
+});

@@ -110,3 +110,8 @@ describe("a move to a block whose keys are unknown", () => {
     expect(/error: [^,]*/.exec(await outcomeOf(edit))?.[0]).toBe(want);
   });
 });
+
+it("destroys a moved object under its new address", async () => {
+  const edit = { before: object("a"), after: object("b") + blocks("t.a > t.b"), mode: "destroy" };
+  expect(await outcomeOf(edit)).toBe("- b");
+});

@@ -85,6 +85,11 @@ describe("what an import block imports", () => {
     return expectInBoth(object("a", "count = 1") + twice, "a[0]=2", /^Duplicate import configuration/);
   });
 
+  it("cannot be an identity if the type has none", async () => {
+    const config = object("a") + importing("a", 'identity = { id = "i" }');
+    expect(await imported(config, { providers: undefined })).toMatch(/^[^\n]*identity[^\n]*$/i);
+  });
+
   it("is nothing if the state has the object", async () => {
     expect(await imported(object("a") + importing("a"), { stored: ["test_object.a"] })).toBe("");
   });
@@ -108,6 +113,18 @@ describe("the for_each of an import block", () => {
     return expectInBoth(object("a", "for_each = { k = 1 }") + block, inTerraform, inTofu);
   });
 });
+
+it.each([
+  { collection: "toset([uuid()])", want: { causedByUnknown: true } },
+  { collection: 'var.brief == "" ? {} : { k = "i" }', want: { causedBySensitive: true } },
+])(
+  "says what is wrong with the for_each $collection, for the values that an error shows",
+  async ({ collection, want }) => {
+    const after = object("a") + importing("a", `for_each = ${collection}\nid = "i"`) + variables;
+    const { diagnostics } = await planEdit({ after, providers, dialect: terraform115 });
+    expect(diagnostics).toMatchObject([{ extra: want }]);
+  },
+);
 
 describe("a key in the address of an import block", () => {
   const inTofu = (reason) => new RegExp(`^Import block 'to' address contains an invalid key.*${reason}`);
@@ -178,6 +195,8 @@ describe("validation", () => {
     ["z", "id = null", "The import ID cannot be null"],
     ["z", "identity = null", "The import identity cannot be null"],
     ["z", "identity = { id = var.hidden }", ""],
+    ["z[0]", "identity = null", "-generate-config-out cannot write a resource that has count or for_each"],
+    ["z", 'for_each = 1\nid = "i"', "-generate-config-out cannot write a resource that has count or for_each"],
     ["z[0]", "id = null", "-generate-config-out cannot write a resource that has count or for_each"],
     ["z", 'for_each = [1]\nid = "i"', "-generate-config-out cannot write a resource that has count or for_each"],
     ["z[each.key]", 'for_each = var.hidden == "" ? [] : [1]\nid = "i"', "The target resource does not use for_each"],

@@ -2,7 +2,7 @@ import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { apply } from "../../operations/apply.js";
 import { call, data, moved, object, outcomeOf, planEdit, problemsOf, storedAfter } from "../../testing/edit-fixture.js";
-import { terraform, tofu } from "../../testing/engine-fixture.js";
+import { applied, terraform, tofu } from "../../testing/engine-fixture.js";
 import { formatPlan } from "../../testing/format-plan.js";
 import { TestCloud } from "../../testing/test-provider.js";
 
@@ -44,6 +44,17 @@ describe("an object that is no longer declared", () => {
   ])("is only dropped from the state if it is a data source: $want", async ({ after, want }) => {
     const edit = { before: data("d", 'count = 2\nname = "d"'), after };
     expect([await outcomeOf(edit), await storedAfter(edit)]).toEqual(["", want]);
+  });
+
+  it("stays in the state if it is an excluded instance of a data source", async () => {
+    const edit = { before: data("d", 'count = 2\nname = "d"'), after: "", excludes: ["data.test_data.d[1]"] };
+    expect(await storedAfter(edit)).toBe("data.d[1]");
+  });
+
+  it("needs the instance of its provider", async () => {
+    const regions = (keys) => `provider "test" {\nalias = "each"\nfor_each = toset(${keys})\n}\n`;
+    const before = regions('["eu"]') + object("a", 'provider = test.each["eu"]');
+    expect(await outcomeOf({ before, after: regions("[]") })).toBe("error: Provider instance not present");
   });
 
   it("needs its provider to know the type", async () => {
@@ -199,4 +210,44 @@ describe("a removed block", () => {
     const { state } = await apply(context, { plan: value, variables: new Map() });
     expect([cloud.log.slice(1), state.resources.size]).toEqual([want, 0]);
   });
+});
+
+describe("an undeclared object that has changed outside", () => {
+  /** Plans `after` once the object of `a[1]` has got another name, or is gone. */
+  async function planAfter(name, after, options) {
+    const cloud = new TestCloud();
+    const { state } = await applied(object("a", "count = 2\nname = count.index"), { cloud });
+    const [id, found] = [...cloud.objects].find(([, each]) => each.name === "1");
+    if (name === undefined) cloud.objects.delete(id);
+    else found.name = name;
+    const { value } = await planEdit({ after, cloud, priorState: state, ...options });
+    return formatPlan(value)
+      .split("\n")
+      .filter((line) => !/^ |^drift/.test(line));
+  }
+
+  const fewer = `${object("a", "count = 1\nname = count.index")}output "names" { value = test_object.a[*].name }`;
+
+  it.each([
+    { name: "new", after: fewer, want: ['+ output.names = ["0", "new"]'] },
+    { name: undefined, after: fewer, want: ['+ output.names = ["0"]'] },
+    { name: "new", after: "", want: [] },
+  ])("is seen as it is now by a refresh: $want", async ({ name, after, want }) => {
+    expect(await planAfter(name, after, { mode: "refresh-only" })).toEqual(want);
+  });
+
+  it("is not deleted if it is gone, whatever a rule says", async () => {
+    const after = { "main.tf": "", "landform.hcl": 'lifecycle "test_object.a" { create_before_destroy = true }' };
+    expect(await planAfter(undefined, after)).toEqual(["- test_object.a[0] delete_because_no_resource_config"]);
+  });
+});
+
+it("counts an instance that has only a deposed object, but does not know its value", async () => {
+  const after = `${object("a", "count = 1")}output "ids" { value = test_object.a[*].id }`;
+  const { value } = await planEdit({
+    stored: ["test_object.a[0]", "test_object.a[1] deposed"],
+    after,
+    mode: "refresh-only",
+  });
+  expect(formatPlan(value)).toBe('+ output.ids = ["test_object.a[0]", ?]');
 });
