@@ -38,6 +38,8 @@ it.each([
     withSiblings(list),
     "list of addresses in quotes",
   ]),
+  [withSiblings("tolist(null)"), "list of addresses in quotes"],
+  [withSiblings("[tostring(null)]"), "list of addresses in quotes"],
   [withSiblings('["test_object"]'), '"test_object" is not valid'],
   [withSiblings('["module.m.data.http.health"]'), "matches no resource or data source"],
   [rule("rollout = 1", "data.http.health"), "is a data source"],

@@ -99,7 +99,10 @@ describe("order", () => {
   });
 
   it("refuses a rollout", async () => {
-    const modules = { app: object("x", "count = 2"), "landform.hcl": 'lifecycle "*.test_object.x" { rollout = 1 }' };
+    const modules = {
+      app: object("x", "count = 2") + object("y"),
+      "landform.hcl": 'lifecycle "*.test_object.x" { rollout = 1 }',
+    };
     expect(await deployment().run(component("app"), modules)).toEqual(["Rollouts are not supported in a Stack"]);
   });
 

@@ -128,6 +128,29 @@ describe("before the repair of more suspects than one wave has, a check", () => 
   });
 });
 
+describe("the check of a member that only gets a new part", () => {
+  const withPart = async (main: string, options: (fleet: TestFleet) => object) => {
+    const fleet = await TestFleet.create(main + memberChecks(), rule());
+    const files = {
+      "main.tf": main + counted("f", "") + memberChecks(),
+      "landform.hcl": rolloutRule("test_object.n", 1, ["test_object.f", "data.*"]),
+    };
+    return fleet.roll("2", { files, ...options(fleet) });
+  };
+
+  it("stops the rollout although that member is next, because the part does not repair it", async () => {
+    const main = counted("n", "value = count.index == 2 ? var.v : null");
+    const stopped = await withPart(main, (fleet) => recovering(fleet, { 1: ["read h0"], 3: ["read h2"] }));
+    expect(stopOf(stopped)).toBe("The health check of test_object.n[0]");
+  });
+
+  it("is no measure for members whose checks may expect their change", async () => {
+    const main = counted("n", "value = count.index > 0 ? var.v : null");
+    const rolled = await withPart(main, (fleet) => recovering(fleet, { 2: ["read h1"], 3: ["read h2"] }));
+    expect(rolled.diagnostics).toBe("");
+  });
+});
+
 it("does not read the check of a new member before its wave", async () => {
   const fleet = await TestFleet.create(counted("n", "", 'var.v == "1" ? 2 : 3') + memberChecks(), rule());
   const files = { "main.tf": counted("n", "value = var.v") + memberChecks() };

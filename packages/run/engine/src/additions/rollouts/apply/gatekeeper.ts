@@ -197,7 +197,7 @@ function blockOf({ member, vertex }: Probe): string | undefined {
  * Whether the data source's `result` has every value that `config` sets. Attributes that `config` leaves null are
  * ignored, because the provider may have filled them in.
  */
-function hasArguments(result: Value | undefined, config: Value): boolean {
+export function hasArguments(result: Value | undefined, config: Value): boolean {
   if (config.kind === "null") return true;
   if (result?.kind !== "known" || result.type.kind !== config.type.kind) return false;
   if (rawEquals(result, config)) return true;

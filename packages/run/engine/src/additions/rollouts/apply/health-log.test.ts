@@ -183,6 +183,19 @@ describe("a later apply", () => {
     expect(recordKinds(fleet.state)).toEqual({ "n[1]": "begun", "f[1]": "begun failedCreation" });
   });
 
+  it.each([
+    { main: nodes, call: "destroy", want: "begun failedDeletion" },
+    { main: updatedNodes, call: "update", want: "begun failedUpdate" },
+  ])("keeps the failure of a member whose $call an interrupt prevents", async ({ main, call, want }) => {
+    const fleet = await TestFleet.create(main, rolloutRule("test_object.n", 2));
+    await fleet.roll("2", { failing: [`${call} n0`, `${call} n1`] });
+    fleet.cloud.log.length = 0;
+    const request = new AbortController();
+    const onEvent = () => fleet.cloud.log.includes(`${call} n0`) && request.abort();
+    await fleet.roll("3", { context: { signal: request.signal, onEvent, parallelism: 1 } });
+    expect(recordKinds(fleet.state)["n[1]"]).toBe(want);
+  });
+
   it("forgets a failed check that has passed since", async () => {
     const fleet = await TestFleet.create(nodes + clusterCheck, rule("data.*"));
     await fleet.roll("2", { failing: ["read cluster"] });

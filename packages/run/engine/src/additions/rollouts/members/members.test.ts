@@ -238,6 +238,13 @@ describe("a rollout above the number of members", () => {
   });
 });
 
+it("gives a sibling that two rules list to the first", async () => {
+  const main = ["n", "w", "a"].map((name) => counted(name, "value = var.v", "2")).join("");
+  const fleet = await TestFleet.create(main, rule(1, "*.a") + rolloutRule("test_object.w", 1, ["*.a"]));
+  const waves = (await fleet.roll("2")).log.split("|").slice(1);
+  expect(waves.map((wave) => wave.match(/\w\d/g)?.sort())).toEqual([["a0", "n0"], ["a1", "n1"], ["w0"], ["w1"]]);
+});
+
 it("gives a damaged seed its wave before the members that depend on it", async () => {
   const main = single("seed", "") + counted("n", "value = test_object.seed.id", "2");
   const fleet = await TestFleet.create(main, rolloutRule("test_object.seed") + rule());

@@ -23,7 +23,7 @@ const cases = [
     main:
       counted("n", "fixed = var.v\n lifecycle { create_before_destroy = true }") +
       single("list", "value = test_object.n[*].id"),
-    says: /test_object.list has to wait for all members/,
+    says: /test_object.list has to wait for all members.*Give each member its own instance/,
   },
   {
     name: "a trigger outside the member",
