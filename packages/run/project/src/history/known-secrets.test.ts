@@ -46,7 +46,8 @@ const values = { key: "a", size: "b" };
 
 describe("a view of versions hides", () => {
   it("what today's schema calls sensitive, at any depth", async () => {
-    const object = { ...values, list: [values], map: { key: values }, typed: values };
+    const own = (key) => ({ ...values, key });
+    const object = { ...values, list: [own("x")], map: { key: own("y") }, typed: own("z") };
     expect(await adding({ b: object })).toBe("key list[0].key map.key.key typed.key");
   });
 

@@ -56,6 +56,11 @@ describe("a restore", () => {
     ["missing, and has had no more", { stored: null, writes: [version(1, a)] }, undefined],
     ["replaced by an empty one", { writes: [{ id: "e", bytes: ofOtherLineage(1) }, ...writes] }, lacksB],
     ["deleted after that", { stored: null, writes: [{ id: "e", bytes: ofOtherLineage(1) }, ...writes] }, lacksB],
+    [
+      "empty and new, and no other is kept",
+      { writes: [{ id: "e", bytes: ofOtherLineage(1) }], copies: { v1: done({ snapshot: snapshot(1, a) }) } },
+      undefined,
+    ],
     ["emptied by a destroy", { writes: [version(3), ...writes] }, undefined],
     ["of another lineage", { stored: ofOtherLineage(0, ab), writes: [version(1, a)] }, lacksB],
     [

@@ -1,7 +1,14 @@
 import { noContents } from "@landform/plan/state-view";
 import { encodeNote } from "@landform/state";
 import { describe, expect, it } from "vitest";
-import { done, formatDifferences, problem, readerOf, version } from "./testdata/memory-history.mjs";
+import {
+  done,
+  formatDifferences,
+  problem,
+  readerOf,
+  snapshot as snapshotBytes,
+  version,
+} from "./testdata/memory-history.mjs";
 import { usualLimit, walkHistory } from "./walk-history.js";
 
 const note = encodeNote({ run: "lock", user: "killed", command: "apply" });
@@ -137,9 +144,11 @@ describe("a walk", () => {
 
   it.each([
     ["the oldest write", timed(), {}, "v4 v3 v2 v1"],
+    ["once without any", [], {}, ""],
     ["a number of writes", timed(), { entries: 2 }, "v4 v3"],
     ["a number of bytes", timed(), { bytes: 3 * length }, "v4 v3"],
     ["the same if the backend gives no sizes", timed({}, {}, {}, { size: 0 }), { bytes: 3 * length }, "v4 v3"],
+    ["the bytes that a listed version would add", timed({}, {}, { size: 9 * length }), { bytes: 4 * length }, "v4"],
     ["the first write, however large", timed(), { bytes: 1 }, "v4"],
     ["a time", timed(), { since }, "v4 v3"],
     ["a time after all writes", timed(), { since: new Date(5) }, ""],
@@ -164,6 +173,11 @@ describe("a walk", () => {
   ])("compares a write with %j to the version before it", async (facts, want) => {
     const steps = await walk([version(2, { "a.new": { id: "1" } }, { facts }), version(1, { "a.old": { id: "1" } })]);
     expect(steps.map(({ differences }) => formatDifferences(differences))).toEqual([want, "added a.old"]);
+  });
+
+  it("finds the mark of a recovery in a snapshot", async () => {
+    const [{ isRecovered, write }] = await walk([{ id: "v2", bytes: snapshotBytes(2, {}, recovery(2)) }]);
+    expect([isRecovered, write.author.user]).toEqual([true, "killed"]);
   });
 
   it("has no differences beside a version that has expired", async () => {

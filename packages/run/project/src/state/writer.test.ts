@@ -106,6 +106,7 @@ describe("in a Git repository", () => {
 
   it.each([
     [harmless, false],
+    [["plan.out", "new.tf"], true],
     ...[...code, "my_node_modules/main.tf", "landform.generated.tf.json.d/main.tf"].map((name) => [[name], true]),
   ])("the untracked files %j are a change of the code: %s", async (names, isDirty) => {
     const write = (content) => writeFiles(top, Object.fromEntries(names.map((name) => [name, content])));

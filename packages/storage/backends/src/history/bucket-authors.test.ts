@@ -93,6 +93,7 @@ describe("a version with the note of `a` and an earlier serial", () => {
       [original({ problem: failure("unreadable") }), ...filler(3, 9), copy({ digest: "d2", note: undefined })],
       "nobody",
     ],
+    ["is a copy if it has lost the note", [original(), write(3, 3, "b"), copy({ note: undefined })], "nobody"],
     ["is no copy of a version with another size", [original({ size: 8 }), write(3, 3, "b"), copy()], "a"],
     ["is no copy of a version with another serial", [write(1, 3, "a"), write(3, 4, "b"), copy()], "a"],
     ["is not looked for before a lower serial", [original(), write(2, 1, "b"), write(3, 3, "b"), copy()], "a"],

@@ -2,6 +2,7 @@
 import { dialects } from "@landform/dialect";
 import { formatStateFile, historyProblem, StateManager } from "@landform/state";
 import { stateWith } from "../../../../../../tests/support/marks-notation.js";
+import { withCarriedJournal } from "../../../../../storage/state/src/journal/carried-journal-json.js";
 import { findLastReadable } from "../../state/last-readable.js";
 import { VersionReader } from "../version-reader.js";
 
@@ -12,7 +13,8 @@ export const problem = (kind) => historyProblem(kind, `The request was ${kind}.`
 /** A snapshot with `entries`, as `stateWith` takes them. */
 export function snapshot(serial, entries = {}, members = {}) {
   const file = { terraformVersion: "1.12.6", lineage: "l", serial, state: stateWith(entries), ...members };
-  return Buffer.from(formatStateFile(file, "compact", dialect));
+  if (file.journal === undefined) return Buffer.from(formatStateFile(file, "compact", dialect));
+  return Buffer.from(withCarriedJournal(formatStateFile(file, "indented", dialect), file.journal));
 }
 
 /** The version `vSERIAL`. */
