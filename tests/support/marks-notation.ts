@@ -15,7 +15,7 @@ function parsePlace(text: string): Place {
 
 const pathOf = (text: string) => parsePlace(text).steps.map(indexStep);
 
-export function concealedAt(text: string) {
+function concealedAt(text: string) {
   return { path: pathOf(text), marks: concealingMarks(...parsePlace(text).secretLabels) };
 }
 
