@@ -47,6 +47,12 @@ it("names a resource, its instances and their attributes", () => {
   );
 });
 
+it("passes over references that name nothing", () =>
+  expectAnswers(
+    { "main.tf": `variable "s" {}\n${blocks({ broken: "[var, var.none, module.none, count.index]", user: "var.s" })}` },
+    { "var.s": "user" },
+  ));
+
 describe("in a called module", () => {
   const child = `variable "in" { type = object({ id = string }) }\n${taking("inner", "var.in")}resource "t" "own" {}
     output "passed" { value = var.in.id }\noutput "own" { value = t.own.id }\noutput "t" { value = { a = 1 } }`;

@@ -59,6 +59,23 @@ it("tells the instances of an expanded dependency apart", async () => {
   expect(await usersIn(picture, "net:output.id")).toBe("app:a");
 });
 
+it("looks nothing up in a unit whose source cannot be evaluated, but finds what its blocks take", async () => {
+  const unit = `${source('${run_cmd("which")}')}${dependency()}iam_role = ${id}`;
+  const { picture } = await repositoryWith(unit);
+  expect(await usersIn(picture, "net:output.id")).toBe("app:iam_role");
+  expect(await usersIn(picture, "app:var.a")).toBe(
+    "var.a cannot be looked up. The root app is not read completely, because its source cannot be evaluated.",
+  );
+});
+
+it("follows an include without a label beside other blocks", async () => {
+  const exposed = include("", 'expose = true\nmerge_strategy = "no_merge"');
+  const unit = `${exposed}terraform {}\ninputs = { a = include.inputs.a, b = other.inputs.a }`;
+  const common = `${dependency("", '"${get_parent_terragrunt_dir()}/net"')}inputs = { a = ${id} }`;
+  const { picture } = await repositoryWith(unit, { "app/main.tf": module, "common.hcl": common });
+  expect(await usersIn(picture, "net:output.id")).toBe("app:a");
+});
+
 describe("a unit whose source has not been fetched", () => {
   it.each([
     { inputs: `{ a = ${id}, b = 1 }`, want: "app:inputs.a" },
