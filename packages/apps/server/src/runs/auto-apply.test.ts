@@ -3,7 +3,7 @@ import { restoreReason } from "../database/restore-hold.js";
 import { sealArtifact } from "../store/run-artifacts.js";
 import { expiryAfter } from "../store/tokens.js";
 import { keys, standInStore } from "../testdata/stand-in-store.js";
-import { hasAutoApply, objectionToAutoApply } from "./auto-apply.js";
+import { hasAutoApply, objectionToAutoApply, objectionToDestruction } from "./auto-apply.js";
 
 const ofPerson = { source: "tfe-api", creatorTokenId: "at-1" };
 const ofCommit = { source: "tfe-configuration-version", creatorTokenId: null };
@@ -128,4 +128,17 @@ describe("an approval in advance", () => {
   ])("ends if $title", async ({ want, ...given }) => {
     expect(await objection(given)).toBe(want);
   });
+});
+
+it.each([
+  { isOn: true, summary: { destroy: 1 }, want: "1 object" },
+  { isOn: true, summary: { destroy: 2 }, want: "2 objects" },
+  { isOn: true, summary: { destroy: 0 } },
+  { isOn: true, summary: undefined },
+  { isOn: false, summary: { destroy: 1 } },
+])("with hold-destructive-plans = $isOn, the plan $summary is held for $want", ({ isOn, summary, want }) => {
+  const workspace = { name: "app", notes: { "hold-destructive-plans": isOn } };
+  expect(objectionToDestruction({ summary }, workspace)).toBe(
+    want && `The plan destroys or replaces ${want}, and app has hold-destructive-plans turned on.`,
+  );
 });
