@@ -156,7 +156,9 @@ export async function decisionsFor(source: Files | string, options?: EditOptions
     invariant(found !== undefined, `the plan has ${label}`);
     return found;
   };
-  return { decisions: new Decisions(built.graph.vertices, input, (each) => replaced.push(each)), changeOf, replaced };
+  const { graph } = built;
+  const decisions = new Decisions(graph.vertices, input, (each) => replaced.push(each));
+  return { decisions, changeOf, replaced, graph, input };
 }
 
 /** Sorted, and without repeats. */

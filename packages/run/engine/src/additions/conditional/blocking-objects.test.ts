@@ -52,6 +52,52 @@ describe("an old object is in the way of a creation", () => {
   });
 });
 
+describe("a creation waits for an old object of its type", () => {
+  const owned = (...lines) => table("a", 'name = "a"', forced, ...lines);
+  const created = (...lines) => table("n", "count = $V - 1", ...lines);
+  const takingOwner = created('name = "n"', 'owner = "o1"');
+  const other = (count, ...lines) => table("b", `count = ${count}`, 'key = "k"', ...lines);
+  const takingBoth = created('key = "k"', 'owner = "o1"');
+
+  test.for([
+    ["whose changing value it takes", owned('owner = "o$V"') + takingOwner, "a"],
+    ["but not if that keeps the value", owned('owner = "o1"') + takingOwner, ""],
+    ["but not if it has the value in another argument", owned('owner = "o$V"') + created('database = "o1"'), ""],
+    ["but not if that is only updated", owned() + other(1, 'owner = "o$V"') + takingOwner, ""],
+    [
+      "that leaves the place where it takes its name",
+      owned('database = "d$V"') + created('name = "a"', 'database = "d1"'),
+      "a",
+    ],
+    [
+      "but not if it takes only one of two names",
+      table("a", 'key = "k"', 'name = "a$V"', forced) + created('key = "x"', 'name = "a1"'),
+      "",
+    ],
+    [
+      "but not for a value that its deleted predecessor had",
+      owned('owner = "o$V"') + other("2 - $V", 'owner = "o1"') + takingBoth,
+      "",
+    ],
+    [
+      "even if an object that stays has the value",
+      owned('owner = "o$V"') + other(1, 'owner = "o1"', 'name = "b$V"') + takingBoth,
+      "a",
+    ],
+    [
+      "even if several deleted objects had it",
+      owned('owner = "o$V"') + other("4 - 2 * $V", 'owner = "o1"') + takingBoth,
+      "a",
+    ],
+  ])("%s", async ([, source, want]) => {
+    expect(labelsOf(await ask("possibleBlockersOf", source, "n[0]"))).toBe(want);
+  });
+
+  test("but not for its own predecessor", async () => {
+    expect(labelsOf(await ask("possibleBlockersOf", table("a", 'name = "a$V"', forced), "a", { name: "a1" }))).toBe("");
+  });
+});
+
 describe("a creation waits for an old object of another type", () => {
   const old = table("a", 'name = "a"', forced);
 
@@ -84,6 +130,33 @@ describe("an old object is in the way of an update", () => {
       "",
     ],
     ["that changes its forcing value", newOwner + dependent("fixed = db_table.p.owner", 'key = "k$V"'), "a"],
+    [
+      "that changes a part of the ID which it reads",
+      table("p", 'database = "d"', 'name = "p$V"') + dependent("fixed = db_table.p.id", `owner = ${zone}`),
+      "a",
+    ],
+    [
+      "but not for a short number within a forcing value",
+      table("p", 'name = "p"', 'owner = "$V"') + dependent('fixed = "x/${db_table.p.owner}"'),
+      "",
+    ],
+    [
+      "but not for a sign within a forcing value",
+      table("p", 'name = "p"', 'owner = $V == 1 ? "-" : "+"') + dependent('fixed = "x/${db_table.p.owner}"'),
+      "",
+    ],
+    [
+      "that changes its forcing value, which another argument has too",
+      table("p", 'name = "o1"', 'owner = "o$V"') + dependent("fixed = db_table.p.owner"),
+      "a",
+    ],
+    [
+      "but not if it reads the argument of another block",
+      newOwner +
+        table("q", 'name = "q"', 'owner = "o$V"') +
+        dependent('fixed = "${db_table.q.owner}/${db_table.p.name}"'),
+      "",
+    ],
     ["but not if the values are equal by chance", newOwner + dependent('fixed = "o$V"'), ""],
     [
       "but not if the forcing value stays",

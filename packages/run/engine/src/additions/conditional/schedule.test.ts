@@ -140,3 +140,35 @@ test("a successor that fails under a kept suffix advises a new suffix", async ()
     { summary: "Creation failed", note: expect.stringContaining("-replace=test_suffix.s") },
   ]);
 });
+
+describe("no replacement is advised for the failure of", () => {
+  const suffix = (keepers) => `resource "test_suffix" "s" { keepers = ${later(keepers)} }`;
+  const createFirst = "lifecycle { create_before_destroy = true }";
+  const underSuffix = (...lines) => block("a", "member = test_suffix.s.id", ...lines);
+  const kept = (...lines) => block("b", `fixed = ${later("eu")}`, ...lines);
+
+  test.for([
+    ["a successor that follows the destruction", suffix("eu") + underSuffix("fixed = $V"), "create a"],
+    ["a successor under a new suffix", suffix("v$V") + underSuffix("fixed = $V", createFirst), "create a"],
+    [
+      "a successor under no suffix",
+      kept() + block("a", "fixed = $V", "member = svc_item.b.id", createFirst),
+      "create a",
+    ],
+    [
+      "an update that takes no value of another",
+      kept("depends_on = [svc_item.a]") + block("a", "port = $V"),
+      "update a",
+    ],
+    [
+      "a creation that takes the number of an undecided object",
+      kept("port = $V", "depends_on = [svc_item.a]") + block("a", "count = $V - 1", "port = 1", afterSite),
+      "create a",
+    ],
+  ])("%s", async ([, source, call]) => {
+    const { diagnostics } = await edit(site + source, { failing: [call] });
+    expect(diagnostics.map(({ summary, note }) => [summary, note])).toEqual([
+      [expect.stringMatching(/ failed$/), undefined],
+    ]);
+  });
+});
