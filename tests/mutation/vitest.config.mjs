@@ -1,7 +1,7 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { areaNamed } from "./areas.mjs";
-import { warmPool } from "./warm-pool.mjs";
+import { testTimeoutMs, warmPool } from "./warm-pool.mjs";
 
 export default defineConfig({
   root: process.cwd(),
@@ -12,6 +12,6 @@ export default defineConfig({
     isolate: false,
     setupFiles: [path.join(import.meta.dirname, "reset-worker.mjs")],
     strictTags: false,
-    testTimeout: 5_000,
+    testTimeout: testTimeoutMs,
   },
 });

@@ -5,6 +5,9 @@ import { ThreadsPoolWorker } from "vitest/node";
 /** A mutant may leave a wrong value in a cache, so no thread is kept for long. */
 const runsPerThread = 100;
 
+/** A test that has timed out may still be at work, and would slow down the next mutant's tests. */
+export const testTimeoutMs = 5000;
+
 /** `{ worker, runs, isSpoiled }` of the thread that waits for the next run. */
 let kept;
 
@@ -16,6 +19,7 @@ class WarmWorker {
   #options;
   #thread;
   #listeners = new Set();
+  #startedAt = performance.now();
 
   constructor(options) {
     this.#options = options;
@@ -48,6 +52,7 @@ class WarmWorker {
     const thread = this.#thread;
     for (const { event, callback } of this.#listeners) thread.worker.off(event, callback);
     thread.runs++;
+    thread.isSpoiled ||= performance.now() - this.#startedAt >= testTimeoutMs;
     if (thread.isSpoiled || thread.runs >= runsPerThread || kept !== undefined) await thread.worker.stop();
     else kept = thread;
   }

@@ -1,0 +1,43 @@
+import { stringFromBytes } from "@landform/cty";
+import { expect, it } from "vitest";
+import { planned } from "../testing/engine-fixture.js";
+import { valueOfData } from "../testing/value-of-data.js";
+
+const file = { name: "city", text: stringFromBytes(Buffer.from("M\xfcnchen", "latin1")) };
+const variables = new Map([["files", { value: valueOfData([file]), source: "call" }]]);
+
+/** The summaries of the errors in a plan that creates an object with this body. */
+async function errorsWith(body) {
+  const text = await planned(`variable "files" {}\nresource "test_object" "a" {\n${body}\n}`, { variables });
+  return Array.from(text.matchAll(/^error: \S+ ([^;[]+)/gm), ([, summary]) => summary.trim());
+}
+
+const provisioner = (command, when = "create") => `provisioner "local-exec" {\nwhen = ${when}\ncommand = ${command}\n}`;
+
+it.each([
+  "name = var.files[0].text",
+  'name = try(var.files[0].text, "")',
+  "value = var.files",
+  "value = { deep = [var.files[0]] }",
+  provisioner("var.files[0].text"),
+  provisioner('"echo ${upper(var.files[0].text)} ${var.files[0].text}"'),
+  provisioner('join("", var.files[*].text)'),
+  provisioner('lookup(var.files[0], "text")'),
+  provisioner('var.files[0][true ? "text" : "name"]'),
+  provisioner("(var.files[0]).text"),
+  provisioner('join("", [for file in var.files : file.text])'),
+])("a plan refuses a string that is not UTF-8 once, in %s", async (body) => {
+  expect(await errorsWith(body)).toEqual(["String is not valid UTF-8"]);
+});
+
+it.each([
+  "name = var.files[0].name",
+  "value = var.files[*].name",
+  provisioner('lookup(var.files[0], "name")'),
+  provisioner('"echo ${self.id} ${var.files[0].name}"'),
+  // The apply may write this file before the provisioner runs.
+  provisioner('[for each in var.files : file("made-later")][0]'),
+  provisioner("self.name", "destroy"),
+])("a plan accepts the other attributes beside it, in %s", async (body) => {
+  expect(await errorsWith(body)).toEqual([]);
+});
