@@ -1,7 +1,10 @@
 import { stringFromBytes } from "@landform/cty";
-import { expect, it } from "vitest";
+import { DiagnosticList } from "@landform/diagnostics";
+import { parseConfig } from "@landform/hcl";
+import { expect, it, vi } from "vitest";
 import { planned } from "../testing/engine-fixture.js";
 import { valueOfData } from "../testing/value-of-data.js";
+import { checkProvisionersForDamage } from "./damaged-strings.js";
 
 const file = { name: "city", text: stringFromBytes(Buffer.from("M\xfcnchen", "latin1")) };
 const variables = new Map([["files", { value: valueOfData([file]), source: "call" }]]);
@@ -40,4 +43,19 @@ it.each([
   provisioner("self.name", "destroy"),
 ])("a plan accepts the other attributes beside it, in %s", async (body) => {
   expect(await errorsWith(body)).toEqual([]);
+});
+
+// Another function, such as `file`, may only work once the apply has begun.
+it.each([
+  { command: "upper(var.name)", want: [] },
+  { command: '"echo ${upper(var.name)}"', want: [] },
+  { command: "[for each in var.names : upper(each)][0]", want: [] },
+  { command: 'lookup(var.names, "a")', want: ["lookup"] },
+  { command: 'lookup(var.names, "a")', when: "destroy", want: [] },
+])("the check of a provisioner with $command calls $want", ({ command, when = "create", want }) => {
+  const functions = { get: vi.fn(), names: () => [] };
+  const scope = { functions, variables: new Map([["var", valueOfData({ name: "a", names: { a: "a" } })]]) };
+  const body = parseConfig(`command = ${command}`, "main.tf").value;
+  checkProvisionersForDamage([{ body, when }], scope, new DiagnosticList());
+  expect(functions.get.mock.calls.map(([name]) => name)).toEqual(want);
 });

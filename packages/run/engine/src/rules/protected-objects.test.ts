@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { applied, planned } from "../testing/engine-fixture.js";
+import { TestCloud } from "../testing/test-provider.js";
+import { destroysObject } from "./protected-objects.js";
+
+it.each([
+  { action: "delete", want: true },
+  { action: "delete-then-create", want: true },
+  { action: "create-then-delete", want: true },
+  { action: "forget", want: false },
+  { action: "update", want: false },
+  { action: "delete", deposedKey: "0000", want: false },
+  { action: "delete", mode: "data", want: false },
+])("$action of a $mode object, deposed: $deposedKey", ({ action, deposedKey, mode = "managed", want }) => {
+  expect(destroysObject({ address: { resource: { mode } }, deposedKey, change: { action } })).toBe(want);
+});
+
+it.each([
+  { rule: "test_object.new", want: 1 },
+  { rule: "test_object.old", want: 1 },
+  { rule: "test_object.other", want: 0 },
+])("a rule for $rule gives $want errors for an object that is renamed and replaced", async ({ rule, want }) => {
+  const cloud = new TestCloud();
+  const { state } = await applied('resource "test_object" "old" {}', { cloud });
+  const files = {
+    "main.tf": 'moved {\nfrom = test_object.old\nto = test_object.new\n}\nresource "test_object" "new" { fixed = "x" }',
+    "landform.hcl": `lifecycle "${rule}" { prevent_destroy = true }`,
+  };
+  const errors = (await planned(files, { cloud, priorState: state })).match(/^error: .*/gm) ?? [];
+  expect(errors).toEqual(Array(want).fill(expect.stringContaining(`which the lifecycle rule ${rule} protects`)));
+});
