@@ -22,7 +22,10 @@ type Wait =
    * objects that really block it, which `find` returns.
    */
   | { readonly kind: "blockingObjects"; readonly find: () => readonly ResourceInstanceChange[] }
-  /** The step waits for the trial plan that decides its replacement together with the linked ones. */
+  /**
+   * The step's replacement can only be decided together with others, because making one would force the rest. It waits
+   * until the apply has planned all of them again, without changing anything.
+   */
   | { readonly kind: "jointDecision" }
   /**
    * The step has failed once, and waits until the old objects that may have caused the failure are destroyed or kept.

@@ -12,8 +12,8 @@ export function storedCandidateTest(
 ): StoredObjectTest {
   const names = new Set([...globalIdNames, "uid"]);
   const texts = new Set<string>();
-  // The types whose identity has no part to search for, as when it consists only of the account. Every object of such a
-  // type passes the test.
+  // Some resource identities have no text that tells objects apart, as when they hold only the account. Every stored object
+  // of such a type counts as a possible match.
   const wholeTypes = new Set<string>();
   for (const { address, globalId, identity } of managedObjects) {
     if (globalId !== undefined) texts.add(globalId);

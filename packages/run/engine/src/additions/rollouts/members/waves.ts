@@ -15,8 +15,9 @@ export interface RollingFleet extends AssessedFleet {
 export function rollingFleets(fleets: readonly AssessedFleet[]): readonly RollingFleet[] {
   const rolls = (fleet: AssessedFleet) => needsWaves(fleet) && !changesAtOnce(fleet);
   if (!fleets.some(rolls)) return [];
-  // If any cluster needs waves, every cluster with a changing member gets at least one. Otherwise a damaged seed node
-  // with a rule of its own would count as an ordinary dependency of the other nodes, and the plan could be refused.
+  // If any cluster needs waves, every cluster with a changing member gets at least one. For example, a tainted seed node
+  // may have a `rollout` rule of its own. Without a wave, it would count as a shared dependency of the other nodes,
+  // whose replacement can make the plan fail.
   return fleets
     .filter((fleet) => rolls(fleet) || fleet.members.some(isDisturbed))
     .map((fleet) => ({ ...fleet, waves: cutWaves(fleet) }));
