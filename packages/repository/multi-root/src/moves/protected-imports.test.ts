@@ -50,3 +50,7 @@ it.each([
 ])("an object that one root forgets, and another imports under %s", async (_, roots, want) => {
   expect(await errorsOf(roots)).toEqual(want);
 });
+
+it("allows a root to forget a protected object that no other imports", async () => {
+  expect(await errorsOf({ old: [forget, protect("db")], new: [importAs("main", "id2")] })).toEqual([]);
+});

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { applied, planned } from "../testing/engine-fixture.js";
+import { plan } from "../operations/plan.js";
+import { applied, contextFor, planRequest } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { destroysObject } from "./protected-objects.js";
 
@@ -26,6 +27,15 @@ it.each([
     "main.tf": 'moved {\nfrom = test_object.old\nto = test_object.new\n}\nresource "test_object" "new" { fixed = "x" }',
     "landform.hcl": `lifecycle "${rule}" { prevent_destroy = true }`,
   };
-  const errors = (await planned(files, { cloud, priorState: state })).match(/^error: .*/gm) ?? [];
-  expect(errors).toEqual(Array(want).fill(expect.stringContaining(`which the lifecycle rule ${rule} protects`)));
+  const { diagnostics } = await plan(await contextFor(files, cloud), { ...planRequest, priorState: state });
+  const naming = expect.stringContaining(`which the lifecycle rule ${rule} protects`);
+  expect(diagnostics.map(({ detail }) => detail)).toEqual(Array(want).fill(naming));
+});
+
+it("a rule says nothing about a plan that moves and destroys nothing", async () => {
+  const files = {
+    "main.tf": 'resource "test_object" "a" {}',
+    "landform.hcl": 'lifecycle "*" { prevent_destroy = true }',
+  };
+  expect((await plan(await contextFor(files, new TestCloud()), planRequest)).diagnostics).toEqual([]);
 });
