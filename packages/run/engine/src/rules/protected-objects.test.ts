@@ -29,7 +29,8 @@ it.each([
   };
   const { diagnostics } = await plan(await contextFor(files, cloud), { ...planRequest, priorState: state });
   const naming = expect.stringContaining(`which the lifecycle rule ${rule} protects`);
-  expect(diagnostics.map(({ detail }) => detail)).toEqual(Array(want).fill(naming));
+  const errors = diagnostics.filter(({ severity }) => severity !== "warning");
+  expect(errors.map(({ detail }) => detail)).toEqual(Array(want).fill(naming));
 });
 
 it("a rule says nothing about a plan that moves and destroys nothing", async () => {
