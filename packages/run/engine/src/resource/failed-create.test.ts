@@ -19,6 +19,11 @@ it.each([
   "InvalidPermission.Duplicate",
   "rpc error: ALREADY_EXISTS",
   "path is already in use at shop/",
+  "NameAlreadyInUse",
+  "Name has already been taken",
+  "this name is already taken",
+  "DuplicateLoadBalancerName",
+  "the bucket exists already",
   "cannot re-use a name that is still in use",
 ])("mentions adopt after %s", async (summary) => {
   expect(await noteFor(summary)).toContain("landform adopt");
@@ -26,6 +31,18 @@ it.each([
 
 it("says nothing after another error", async () => {
   expect(await noteFor("AccessDenied: the role does not exist")).toBeUndefined();
+});
+
+it.each([
+  ["any error", "error", [false, true]],
+  ["no warning", "warning", [false, false]],
+])("takes the word of %s that the object exists", async (_, severity, want) => {
+  const diagnostics = [
+    { severity, summary: "Conflict", detail: "It already exists." },
+    { severity: "error", summary: "Failed", detail: "" },
+  ];
+  const advised = await withAdoptAdvice(diagnostics, instance, emptyObjectValue, false);
+  expect(advised.map(({ note }) => note !== undefined)).toEqual(want);
 });
 
 it("advises a move before an import, because a renamed block has its object in the state", async () => {

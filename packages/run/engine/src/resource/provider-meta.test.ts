@@ -1,7 +1,9 @@
 import { asMap, asString } from "@landform/cty";
 import { expect, it } from "vitest";
+import { instanceIn, resource } from "../../../../../tests/support/instance-to-apply.js";
 import { attribute, blockOf } from "../../../../language/schema/src/testing.js";
 import { runAltered } from "../testing/altered-provider.js";
+import { providerMetaOf } from "./provider-meta.js";
 
 const meta = (provider, body = 'team = "web"') => `terraform {\nprovider_meta "${provider}" {\n${body}\n}\n}\n`;
 const object = (value) => `resource "test_object" "a" { value = ${value} }\n`;
@@ -41,4 +43,13 @@ it.each([
 ])("provider_meta %s is an error", async (_, block, alter, want) => {
   const { summaries, log } = await runAltered({ after: block + object(1), alter: { schemas: alter } });
   expect([summaries[0], log]).toEqual([expect.stringMatching(want), []]);
+});
+
+it.each([
+  ["whose module is gone", meta("test"), [{ name: "gone" }]],
+  ["whose metadata are invalid", meta("test", "size = 1"), []],
+])("a request has no provider_meta for an object %s", async (_, block, module) => {
+  const { instance, diags } = await instanceIn(block + resource());
+  Object.assign(instance.block.provider.schemas, schemas());
+  expect(providerMetaOf({ ...instance, address: { ...instance.address, module } }, diags)).toStrictEqual({});
 });
