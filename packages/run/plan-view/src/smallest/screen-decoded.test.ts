@@ -99,3 +99,24 @@ it.each([
 
 it("hides the new value of a variable whose old value looks secret", () =>
   expectOnlyImage(script, "A=x7Kq9ZpW2mRt5VbN8cLd", "A=hush"));
+
+describe("a UUID", () => {
+  const older = uuid.replace("9cf", "1ab");
+
+  it.each([
+    ['{"tenant_id": "UUID"}', true],
+    ['{"app": {"tenant_ids": ["UUID"]}}', true],
+    ['{"id": {"flags": "UUID"}}', false],
+    ['["UUID"]', false],
+  ])("in %s is shown: %s", (text, isShown) => {
+    const views = viewsOf(text.replace("UUID", older), text.replace("UUID", uuid));
+    expect(views.map((view) => view.includes(uuid))).toEqual([isShown, isShown, isShown]);
+  });
+});
+
+it.each([
+  ['"env": [{"name": "DB_PASSWORD", "value": "hush"}]', '"env": [{"name": "MODE", "value": "fast"}]'],
+  ['"token": "hush"', '"token": ["hush2"]'],
+  ['"a": {"kind": "Secret", "data": {"b": "hush"}}', '"a": {"kind": "Secret", "data": {"b": "hush2"}}'],
+  ['"args": ["--password", "hush"]', '"args": ["--verbose"]'],
+])("hides the secret when %s becomes %s", (before, after) => expectOnlyImage(json, before, after));
