@@ -1,10 +1,9 @@
-import { nullValue, objectValue, string, stringValue, unknownValue } from "@landform/cty";
+import { nullValue, string, unknownValue } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { runAltered } from "../testing/altered-provider.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { valueOfData } from "../testing/value-of-data.js";
-import { identityFromArguments } from "./identity-from-arguments.js";
 
 const { tofu, "terraform-1.15": terraform } = dialects;
 const object = (value) => `resource "test_object" "a" {\nname = "a"\nvalue = ${value}\n}`;
@@ -80,23 +79,5 @@ describe("a stored identity", () => {
     [tofu, 0],
   ])("that does not fit its schema is an error only in Terraform: %#", async (dialect, count) => {
     expect((await rerun({ stored: { identityJson: '{"name":[]}' }, dialect })).errors).toHaveLength(count);
-  });
-});
-
-describe("the identity that arguments give", () => {
-  const schema = { version: 0, attributes: new Map([...attributes, ["zone", { type: string }]]) };
-  const identity = (zone) => objectValue({ name: stringValue("a"), zone });
-
-  it.each([
-    ["has all parts", { name: "a", zone: "z", size: "1" }, identity(stringValue("z"))],
-    ["has null for a missing optional part", { name: "a" }, identity(nullValue(string))],
-    ["has null for an unknown optional part", { name: "a", zone: unknownValue(string) }, identity(nullValue(string))],
-    ["needs the required part", { zone: "z" }, undefined],
-    ["needs it to be set", { name: null }, undefined],
-    ["needs it to be known", { name: unknownValue(string) }, undefined],
-    ["needs it to have its type", { name: ["a"] }, undefined],
-    ["needs an object", null, undefined],
-  ])("%s", (_, planned, want) => {
-    expect(identityFromArguments(schema, valueOfData(planned))).toEqual(want);
   });
 });

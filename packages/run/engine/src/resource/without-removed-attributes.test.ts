@@ -1,4 +1,4 @@
-import { dynamic, listOf, mapOf, number, objectOf, string, tupleOf } from "@landform/cty";
+import { dynamic, listOf, mapOf, number, objectOf, setOf, string, tupleOf } from "@landform/cty";
 import { describe, expect, it } from "vitest";
 import { withoutRemovedAttributes } from "./without-removed-attributes.js";
 
@@ -8,6 +8,7 @@ const type = objectOf({
   any: dynamic,
   list: listOf(objectOf({ a: string })),
   map: mapOf(objectOf({ a: string })),
+  set: setOf(objectOf({ a: string })),
   pair: tupleOf([string, objectOf({ a: string })]),
 });
 
@@ -20,6 +21,11 @@ describe("withoutRemovedAttributes", () => {
     ['{"list":[{"a":"1","gone":1},{"a":null}]}', '{"list":[{"a":"1"},{"a":null}]}'],
     ['{"map":{"k":{"a":"\\u00e9","gone":1}}}', '{"map":{"k":{"a":"é"}}}'],
     ['{"pair":["x",{"gone":1}]}', '{"pair":["x",{}]}'],
+    ['{"set":[{"a":"1","gone":1}]}', '{"set":[{"a":"1"}]}'],
+    ['{ "pair": ["x", { "a": "1" }, { "b": 1 }] }', '{ "pair": ["x", { "a": "1" }, { "b": 1 }] }'],
+    ['{ "any": { "b": 1 }, "map": { "k": "text" } }', '{ "any": { "b": 1 }, "map": { "k": "text" } }'],
+    ['{"any":{"value":[[true],{"b":{"c":false}}]},"gone":1}', '{"any":{"value":[[true],{"b":{"c":false}}]}}'],
+    ['{"list":{"k":{"b":1}},"map":[{"b":1}],"gone":1}', '{"list":{"k":{"b":1}},"map":[{"b":1}]}'],
     ['{"id":null,"list":null}', '{"id":null,"list":null}'],
   ])("%s: %s", (stored, want) => {
     expect(withoutRemovedAttributes(stored, type)).toBe(want);

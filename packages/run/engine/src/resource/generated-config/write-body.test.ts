@@ -1,8 +1,19 @@
-import { nullValue, objectValue, string, stringValue, tupleValue, type Value, withMark } from "@landform/cty";
+import {
+  intValue,
+  nullValue,
+  number,
+  objectValue,
+  string,
+  stringValue,
+  tupleValue,
+  type Value,
+  withMark,
+} from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { formatSource } from "@landform/hcl";
 import { type AttributeSchema, type BlockSchema, coerceValue, type NestedBlockSchema } from "@landform/schema";
 import { describe, expect, it } from "vitest";
+import { blockOf, nested, nestedType } from "../../../../../language/schema/src/testing.js";
 import { writeBody } from "./write-body.js";
 
 const optional = { type: string, optional: true } satisfies AttributeSchema;
@@ -42,6 +53,9 @@ describe("writeBody, an attribute", () => {
       want: "a = null # sensitive\n",
     },
     { name: "JSON", attribute: optional, value: stringValue('{"b":[1]}'), want: "a = jsonencode({\n  b = [1]\n})\n" },
+    { name: "JSON after a space", attribute: optional, value: stringValue(" [1]"), want: "a = jsonencode([1])\n" },
+    { name: "a JSON string with a bracket", attribute: optional, value: stringValue('"["'), want: 'a = "\\"[\\""\n' },
+    { name: "a number", attribute: { type: number, optional: true }, value: intValue(1), want: "a = 1\n" },
     { name: "almost JSON", attribute: optional, value: stringValue("{b"), want: 'a = "{b"\n' },
     { name: "a JSON string", attribute: optional, value: stringValue('"b"'), want: 'a = "\\"b\\""\n' },
   ])("$name", ({ attribute, value, want }) => {
@@ -144,5 +158,43 @@ describe("writeBody, nested", () => {
       single = null
       "
     `);
+  });
+});
+
+describe("writeBody, secrets in nested values", () => {
+  const inner = { b: optional };
+  const object = objectValue({ b: some });
+  const withSecret = objectValue({ b: withMark(some, "sensitive") });
+  const hidden = withMark(object, "sensitive");
+  const of = (nesting) => ({ optional: true, nestedType: nestedType(nesting, inner) });
+
+  it.each([
+    ["a plain attribute is hidden whole", { type: object.type, optional: true }, withSecret, "a = null # sensitive\n"],
+    ["a nested attribute shows the rest", of("single"), withSecret, "a = {\n  b = null # sensitive\n}\n"],
+    ["a secret object", of("single"), hidden, "a = {} # sensitive\n"],
+    ["a secret list", of("list"), withMark(tupleValue([object]), "sensitive"), "a = [] # sensitive\n"],
+    ["a secret element", of("list"), tupleValue([hidden]), "a = [\n  {}, # sensitive\n]\n"],
+    ["a secret block", nested("list", inner), tupleValue([hidden]), "a {} # sensitive\n"],
+  ])("%s", (_, member, a, want) => {
+    const text = writeBody(blockOf({ a: member }), objectValue({ a }), { from: "state", marksWriteOnly: false });
+    expect(formatSource(text)).toBe(want);
+  });
+});
+
+describe("writeBody, from a configuration", () => {
+  const group = nested("group", { b: optional });
+  const deprecated = { ...group, block: { ...group.block, deprecated: true } };
+
+  it.each([
+    ["an unset argument", optional, { a: nullValue(string) }, "a = null\n"],
+    ["an empty string", optional, { a: stringValue("") }, 'a = ""\n'],
+    ["a computed argument that is set", { ...optional, computed: true }, { a: some }, 'a = "x"\n'],
+    ["a computed argument that is unset", { ...optional, computed: true }, { a: nullValue(string) }, ""],
+    ["a deprecated block that is set", deprecated, { a: objectValue({ b: some }) }, 'a {\n  b = "x"\n}\n'],
+    ["a missing attribute", optional, {}, ""],
+    ["a missing block", group, {}, ""],
+  ])("%s", (_, member, members, want) => {
+    const text = writeBody(blockOf({ a: member }), objectValue(members), { from: "config", marksWriteOnly: false });
+    expect(formatSource(text)).toBe(want);
   });
 });
