@@ -3,7 +3,14 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { Adoption } from "@landform/edits/adopt";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import type { Upgrade } from "@landform/edits/upgrade";
-import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
+import {
+  importTargetProblem,
+  outputsOf,
+  type PlainObject,
+  runImport,
+  validateProject,
+  withRecordedMarks,
+} from "@landform/project";
 import { type AdoptSettings, adopt, adoptKeys } from "./adopt.js";
 import { type DriftOutcome, type DriftSettings, driftKeys, projectDrift } from "./drift.js";
 import {
@@ -177,7 +184,9 @@ export class LandformProject {
 
   /** The root module's outputs in the stored state. */
   outputs(options: CallOptions = {}): Promise<PlainObject> {
-    return readState(this.#runner, options, async ({ manager }) => outputsOf(manager.state));
+    return readState(this.#runner, options, async ({ manager }, project) =>
+      outputsOf(withRecordedMarks(manager.state, project)),
+    );
   }
 
   /** The modules and providers that have newer releases, as `landform upgrade` lists them. It needs no initialization. */

@@ -1,8 +1,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { inspect } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
+import { temporaryDirectory } from "../../../../../tests/support/directories.mjs";
 import { open } from "../index.js";
 
 useOwnFolders();
@@ -37,6 +39,20 @@ describe("errors about confidential values", () => {
     expect(error.diagnostics[0].detail).toContain(want);
     expect(error.message + JSON.stringify(error.diagnostics)).not.toMatch(/hun/i);
   });
+});
+
+it("logs no stored output that comes from a sensitive value of the roots file", async () => {
+  const files = {
+    "landform.roots.hcl": 'root "app" { variables = { key = sensitive("hunter2") } }',
+    "app/main.tf": 'variable "key" {}\noutput "key" { value = var.key }\noutput "size" { value = 1 }',
+  };
+  const directory = temporaryDirectory(files, onTestFinished);
+  const project = await open({ directory, root: "app", env: { TF_CLI_CONFIG_FILE: undefined } });
+  onTestFinished(() => project.close());
+  await project.apply();
+  const outputs = await project.outputs();
+  expect(inspect(outputs)).toBe("{ key: '<sensitive>', size: 1 }");
+  expect(outputs).toEqual({ key: "hunter2", size: 1 });
 });
 
 it("masks the secrets option in the outputs after an apply", async () => {
