@@ -166,7 +166,7 @@ describe("what the provider is told", () => {
 describe("a provider's answer", () => {
   const invalid = [undefined, "error: Provider produced invalid plan"];
   const refused = [undefined, "error: Refused [test_a.a, line 1]"];
-  const misshapen = { plannedState: evaluated('{ id = "1" }'), legacyTypeSystem: true };
+  const misshapen = { plannedState: evaluated('{ id = "1", token = null }'), legacyTypeSystem: true };
   const renamed = { plannedState: object({ id: "1", name: "b" }) };
   const legacy = { ...renamed, legacyTypeSystem: true };
 

@@ -53,7 +53,11 @@ describe("a data source", () => {
       { allowsDeferral: true, answers: { read: defers } },
       ["refreshed nothing", "read null -> {id=?, name=a}", "value {id=?, name=a}"],
     ],
-    ["has no value if the read fails", { answers: { read: fails } }, ["error: Refused [data.test_a.a, line 1]"]],
+    [
+      "has no value and no postconditions to check if the read fails",
+      { body: withCondition("post", "var.plain"), answers: { read: fails } },
+      ["error: Refused [data.test_a.a, line 1]"],
+    ],
     ["has no value if an argument fails", { body: "name = var.missing" }, ["error: Unsupported attribute [line 2]"]],
     [
       "is not read if a precondition fails",
