@@ -61,3 +61,14 @@ it("leaves the creation of an object to a later round if the value is unknown", 
   expect(plan.deferred.map(({ change }) => formatAbsResourceInstance(change.address))).toEqual(["test_object.a"]);
   expect([log, summaries]).toEqual([["create new"], []]);
 });
+
+it("leaves an unchanged object to a later round too, which may delete it", async () => {
+  const { plan, log } = await runAltered({
+    before: source(true),
+    after: withNew(unknown),
+    dialect: tofu,
+    allowDeferral: true,
+  });
+  expect(plan.deferred.map(({ change }) => formatAbsResourceInstance(change.address))).toEqual(["test_object.a"]);
+  expect(log).toEqual(["create new"]);
+});

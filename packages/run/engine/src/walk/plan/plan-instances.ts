@@ -95,7 +95,7 @@ async function planInstance(planning: BlockPlanning, place: InstanceContext): Pr
     diags,
   );
   const told =
-    reason !== undefined && effects.some(isChange)
+    reason !== undefined && effects.some((effect) => mustWait(effect, reason))
       ? deferEffects(instance, effects, reason, formatUnexpanded(module, address))
       : deferIfAsked(instance, effects);
   if (value === undefined) return { diagnostics: diags.items, effects: told };
@@ -118,9 +118,9 @@ function reasonToDefer(
   return run.results.hasDeferred(module.address, facts.dependencies) ? "deferred_prereq" : undefined;
 }
 
-/** An instance that does not change has nothing to wait for. */
-function isChange(effect: Effect): boolean {
-  return effect.kind === "change" && effect.change.change.action !== "no-op";
+/** An instance that does not change has nothing to wait for, unless an unknown `enabled` may still remove it. */
+function mustWait(effect: Effect, reason: DeferredReason): boolean {
+  return effect.kind === "change" && (effect.change.change.action !== "no-op" || reason === "instance_count_unknown");
 }
 
 /** Where nothing is repeated there is something to refer to even without an object, though no more is known of it. */
