@@ -1,3 +1,4 @@
+import { conceal, nullValue, objectValue, string, stringValue } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import {
@@ -90,6 +91,16 @@ describe("generateBody", () => {
       requests: { generateResourceConfig: { typeName: "test_thing", state: object } },
       summaries: ["Old API"],
     });
+  });
+
+  it.each([
+    ["the schema", { schema }],
+    ["the provider", generating],
+  ])("leaves out a concealed value where %s chooses the arguments", async (_, options) => {
+    const concealed = objectValue({ id: nullValue(string), name: conceal(stringValue("web"), "an import ID") });
+    const answers = { generateResourceConfig: { config: objectOf(schema, { name: "web" }), diagnostics: [] } };
+    const { text } = await bodyOf(concealed, { ...options, dialect: dialects["terraform-1.15"] }, answers);
+    expect(text).toBe("name = null # sensitive\n");
   });
 
   it("does not ask the provider before Terraform 1.14", async () => {

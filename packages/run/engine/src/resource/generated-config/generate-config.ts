@@ -6,6 +6,7 @@ import { hasFeature } from "@landform/dialect";
 import { formatSource, parseConfig } from "@landform/hcl";
 import { type BlockSchema, configFromState, emptyValue } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
+import { concealedLike } from "../marks.js";
 import { reportFromProvider } from "../provider-diagnostics.js";
 import type { ConfiguredInstance, ResourceBlock } from "../resource-block.js";
 import { writeBody } from "./write-body.js";
@@ -46,7 +47,8 @@ export async function generateBody(
   if (!hasFeature(dialect, "generateResourceConfig"))
     return writeBody(withoutLegacyId(schema.block), object, { from: "state", marksWriteOnly });
   const config = await configOf(block, withoutMarksDeep(object).value, diags);
-  return config && writeBody(schema.block, config, { from: "config", marksWriteOnly });
+  // A provider gets no marks, so it may repeat a secret such as a sensitive import ID.
+  return config && writeBody(schema.block, concealedLike(config, object), { from: "config", marksWriteOnly });
 }
 
 async function configOf(
