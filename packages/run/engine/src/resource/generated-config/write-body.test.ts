@@ -1,4 +1,5 @@
 import {
+  asMap,
   intValue,
   nullValue,
   number,
@@ -9,8 +10,8 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
-import { formatSource } from "@landform/hcl";
+import { DiagnosticList, invariant } from "@landform/diagnostics";
+import { evaluate, formatSource, parseConfig } from "@landform/hcl";
 import { type AttributeSchema, type BlockSchema, coerceValue, type NestedBlockSchema } from "@landform/schema";
 import { describe, expect, it } from "vitest";
 import { blockOf, nested, nestedType } from "../../../../../language/schema/src/testing.js";
@@ -198,3 +199,19 @@ describe("writeBody, from a configuration", () => {
     expect(formatSource(text)).toBe(want);
   });
 });
+
+it.each(["plain", "for", "a b", 'a"\\', "$" + "{x}", "%{x}", "a\nb"])(
+  "writes the map key %j so that it reads back",
+  (key) => {
+    const empty = { attributes: new Map(), blockTypes: new Map() };
+    const schema = {
+      attributes: new Map([["a", { nestedType: { nesting: "map", attributes: new Map() }, optional: true }]]),
+      blockTypes: new Map([["b", { nesting: "map", block: empty }]]),
+    };
+    const map = objectValue(new Map([[key, objectValue({})]]));
+    const text = writeBody(schema, objectValue({ a: map, b: map }), { from: "state", marksWriteOnly: false });
+    const { value: body, diagnostics } = parseConfig(text, "generated.tf");
+    const keys = [...asMap(evaluate(body.attributes.get("a").expression, undefined, new DiagnosticList())).keys()];
+    expect([diagnostics, keys, body.blocks[0].labels]).toEqual([[], [key], [key]]);
+  },
+);

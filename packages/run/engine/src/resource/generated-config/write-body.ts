@@ -1,4 +1,13 @@
-import { asMap, asString, containsMarked, elementsOf, impliedValueFromJson, isMarked, type Value } from "@landform/cty";
+import {
+  asMap,
+  asString,
+  containsMarked,
+  elementsOf,
+  impliedValueFromJson,
+  isMarked,
+  stringValue,
+  type Value,
+} from "@landform/cty";
 import { formatValue, isValidIdentifier } from "@landform/hcl";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "@landform/schema";
 
@@ -86,8 +95,13 @@ function remark(value: Value): string {
   return isMarked(value) ? " # sensitive" : "";
 }
 
+/** A bare `for` would start a `for` expression. */
 function keyText(key: string): string {
-  return isValidIdentifier(key) ? key : JSON.stringify(key);
+  return isValidIdentifier(key) && key !== "for" ? key : quoted(key);
+}
+
+function quoted(text: string): string {
+  return formatValue(stringValue(text));
 }
 
 function writeBlocks(
@@ -101,7 +115,7 @@ function writeBlocks(
     isMarked(element) ? `${header} {} # sensitive\n` : `${header} {\n${writeBody(block, element, style)}}\n`;
   if (isMarked(value) || nesting === "single" || nesting === "group") return written(name, value);
   if (nesting === "map") {
-    return Array.from(asMap(value), ([key, element]) => written(`${name} ${JSON.stringify(key)}`, element)).join("");
+    return Array.from(asMap(value), ([key, element]) => written(`${name} ${quoted(key)}`, element)).join("");
   }
   return Array.from(elementsOf(value), ([, element]) => written(name, element)).join("");
 }
