@@ -1,11 +1,12 @@
 /** For each page, the words that people use for its task in their questions, where the page has other words. */
 export const keywords: Readonly<Record<string, string>> = {
-  "getting-started/install": "install download setup binary mac windows linux docker image uninstall",
+  "getting-started/install":
+    "install download setup binary mac windows linux docker image uninstall alpine slim libatomic",
   "getting-started/tutorial": "beginner learn getting started hello world example basics",
   "getting-started/first-cloud-run": "aws first project gitignore commit lock file version control",
   "getting-started/everyday-work":
     "cheat sheet format code fmt validate console debug expression print output pass variable tfvars",
-  "getting-started/from-terraform": "switch migrate drop-in compatible convert go back license",
+  "getting-started/from-terraform": "switch migrate drop-in compatible convert go back license compare verify same",
   "getting-started/from-terragrunt": "terragrunt run-all dependency order mock outputs units alternative",
   "getting-started/from-terraform-stacks": "tfcomponent tfdeploy component deployment",
   "getting-started/from-cdktf": "cdk cdktf deprecated alternative stacks",
@@ -38,7 +39,7 @@ export const keywords: Readonly<Record<string, string>> = {
   "guides/remote-state":
     "remote state backend store share team collaborate move migrate copy another bucket storage local s3 reconfigure",
   "guides/recovery":
-    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent force corrupt damaged restore who history",
+    "apply failed interrupted timed out middle halfway partial ctrl-c connection lost credentials expired resume rollback orphaned not saved state locked stuck stale lock unlock release remove acquiring dynamodb lease concurrent force corrupt damaged restore who history runner died",
   "guides/locks": "freeze thaw stop pause block all applies incident maintenance window who holds",
   "guides/encryption": "encrypt state at rest secrets plaintext secure protect sensitive data kms",
   "guides/previews": "preview review app temporary stage on demand cleanup sweep",
