@@ -2,6 +2,76 @@ import { describe, expect, it } from "vitest";
 import { plan } from "../../operations/plan.js";
 import { contextFor, planRequest } from "../../testing/engine-fixture.js";
 import { TestCloud } from "../../testing/test-provider.js";
+import { CheckResults } from "./check-results.js";
+
+describe("CheckResults", () => {
+  const block = { objectKind: "resource", configAddress: "a" } as const;
+  const object = (address: string, status: string, ...failureMessages: string[]) => ({
+    address,
+    status,
+    failureMessages,
+  });
+
+  it("lists blocks by address, as unknown until their objects are known", () => {
+    const checks = new CheckResults();
+    checks.declare("var", "var.v");
+    checks.expect({ ...block, addresses: [] });
+    checks.declare("output", "output.o");
+    expect(checks.results()).toEqual([
+      { ...block, status: "pass", objects: [] },
+      { objectKind: "output", configAddress: "output.o", status: "unknown", objects: undefined },
+      { objectKind: "var", configAddress: "var.v", status: "unknown", objects: undefined },
+    ]);
+  });
+
+  it("lists objects by address, as unknown until they are evaluated", () => {
+    const checks = new CheckResults();
+    checks.expect({ ...block, addresses: ["a[2]", "a[1]"] });
+    checks.expect({ ...block, addresses: ["a[0]"] });
+    checks.add({ ...block, result: object("a[1]", "pass") });
+    checks.add({ ...block, result: object("a[3]", "pass") });
+    const objects = [
+      object("a[0]", "unknown"),
+      object("a[1]", "pass"),
+      object("a[2]", "unknown"),
+      object("a[3]", "pass"),
+    ];
+    expect(checks.results()).toEqual([{ ...block, status: "unknown", objects }]);
+  });
+
+  it("lists the objects of a block of which none was evaluated", () => {
+    const checks = new CheckResults();
+    checks.expect({ ...block, addresses: ["a"] });
+    expect(checks.results()).toEqual([{ ...block, status: "unknown", objects: [object("a", "unknown")] }]);
+  });
+
+  it.each([
+    { before: object("a", "pass"), after: undefined, want: object("a", "unknown") },
+    { before: object("a", "fail", "1"), after: undefined, want: object("a", "fail", "1") },
+    { before: object("a", "pass"), after: object("a", "pass"), want: object("a", "pass") },
+    { before: object("a", "unknown"), after: object("a", "pass"), want: object("a", "unknown") },
+    { before: object("a", "pass"), after: object("a", "error"), want: object("a", "error") },
+    { before: object("a", "fail", "1"), after: object("a", "fail", "2"), want: object("a", "fail", "1", "2") },
+  ])("preconditions $before.status and postconditions $after.status give $want.status", ({ before, after, want }) => {
+    const checks = new CheckResults();
+    checks.add({ ...block, result: before, awaitsObject: true });
+    if (after !== undefined) checks.add({ ...block, result: after });
+    expect(checks.results()).toEqual([{ ...block, status: want.status, objects: [want] }]);
+  });
+
+  it.each([
+    ["pass", false],
+    ["unknown", false],
+    ["fail", true],
+    ["error", true],
+  ])("an object with the status %s has failed: %s", (status, want) => {
+    const checks = new CheckResults();
+    checks.add({ ...block, result: object("a[0]", status) });
+    expect(checks.hasFailed("a", "a[0]")).toBe(want);
+    expect(checks.hasFailed("a", "a[1]")).toBe(false);
+    expect(checks.hasFailed("b", "b")).toBe(false);
+  });
+});
 
 const checked = (name: string, count: string, condition: string) => `
   resource "test_object" "${name}" {

@@ -29,6 +29,7 @@ describe("the self of an instance without an object", () => {
       present: [0],
       want: `${general}: the last index is 0.`,
     },
+    { key: 3, present: [2, "a", 0], want: `${general}: the last index is 2.` },
     { key: 0, present: [1], want: undefined },
     { key: 0, others: [0], want: `${general}: the collection has no elements.` },
     { key: "a", want: `${general}.` },
@@ -40,5 +41,9 @@ describe("the self of an instance without an object", () => {
     ]);
     expect(missingSelf(key, instances, terraform)?.detail).toBe(want);
     expect(missingSelf(key, instances, tofu)).toBeUndefined();
+  });
+
+  it("is missing if the state lacks the whole resource", () => {
+    expect(missingSelf(0, undefined, terraform)?.detail).toBe(`${general}: the collection has no elements.`);
   });
 });
