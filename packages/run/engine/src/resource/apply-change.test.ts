@@ -84,6 +84,7 @@ it.each([
 });
 
 it.each([
+  ["create", misshapen, "returned for test_object.a does not match its schema"],
   ["create", returning("id=? name=a"), "The provider left test_object.a.id unknown after apply."],
   ["create", returning("null", { legacyTypeSystem: true }), "asked to create test_object.a, but returned no object"],
   ["update", returning("null", { legacyTypeSystem: true }), "asked to update test_object.a, but returned no object"],

@@ -102,12 +102,21 @@ describe("a change that succeeds", () => {
     const { events, instance } = await applying({ ...noOp, importing: { id: "1" } });
     expect(events).toEqual(["importStart", "importDone"].map((kind) => ({ kind, address: instance.address, id: "1" })));
   });
+});
 
-  it("does not plan again what the apply has decided itself", async () => {
-    const change = { action: "update", before: object(old), after: object("id=1 name=b") };
-    const decided = { prior: decoded(old), plan: { change, private: bytes("") }, config: object("name=b") };
-    const { steps, result } = await applying(update, { task: { decided } });
+describe("a change that the apply has decided itself", () => {
+  const change = { action: "update", before: object(old), after: object("id=1 name=b") };
+  const task = { decided: { prior: decoded(old), plan: { change, private: bytes("") }, config: object("name=b") } };
+
+  it("is not planned again", async () => {
+    const { steps, result } = await applying(update, { task });
     expect([steps, result]).toEqual([["begin", "apply"], made("id=1 name=b")]);
+  });
+
+  it("leaves its prior object to a postcondition if it fails", async () => {
+    const lines = [condition("postcondition", 'self.name == "old"')];
+    const { result } = await applying(update, { task, lines, ...failing("null") });
+    expect(result).toEqual(failed(["Denied"], "check pass"));
   });
 });
 
