@@ -14,6 +14,7 @@ import { readBytes } from "./answer-body.js";
 import { HttpClient, type HttpRequest, type TlsSettings } from "./http-client.js";
 import { isHttpProblem } from "./http-problem.js";
 import { parseLiteralUrl } from "./literal-url.js";
+import { Silence } from "./silence.js";
 import { trustedCertificates } from "./trusted-certificates.js";
 
 const dialect = {
@@ -320,5 +321,32 @@ describe("a connection that breaks", () => {
     const port = await listen(net.createServer((socket) => socket.once("data", expire)));
     const message = await get(`https://127.0.0.1:${port}`, {}, { signal: deadline.signal });
     expect(message).toMatch(/context deadline exceeded .*GODEBUG=tlsmlkem=0/);
+  });
+});
+
+describe("a request whose silence is measured", () => {
+  // This only ends a test that would hang.
+  const patiently = () => ({ signal: AbortSignal.timeout(30_000) });
+
+  it("fails when it stalls", async () => {
+    const address = await serve(() => undefined);
+    const result = await Silence.measure(() => get(address, {}, patiently()), { usualMs: 1, uploadMs: 1 });
+    expect(result).toContain(`tcp ${new URL(address).host}: i/o timeout`);
+  });
+
+  it("reports its progress while a slow answer arrives", async () => {
+    const result = await Silence.measure(async (silence) => {
+      const excuse = vi.spyOn(silence, "excuse");
+      const address = await serve((_, response) => {
+        const drip = setInterval(() => {
+          if (excuse.mock.calls.length === 0) return void response.write(".");
+          clearInterval(drip);
+          response.end("done");
+        }, 20);
+        response.on("close", () => clearInterval(drip));
+      });
+      return get(address, {}, patiently());
+    });
+    expect(result).toMatch(/^\.+done$/);
   });
 });

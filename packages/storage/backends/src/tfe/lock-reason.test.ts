@@ -25,3 +25,26 @@ it.each([
 ])("reads the reason %j", (reason, want) => {
   expect(read(reason)).toMatchObject(want);
 });
+
+const heldBy = (id) => ({ "locked-by": { data: { id } } });
+
+it.each([
+  [{ "locked-by": "ana" }, heldBy("user-1"), "ana"],
+  [{}, heldBy("run-1"), "run-1"],
+  [{}, heldBy(7), ""],
+  [{}, {}, ""],
+])("names the holder of another tool's lock from %j and %j", (attributes, relationships, who) => {
+  expect(lockOfWorkspace({ attributes: { locked: true, ...attributes }, relationships }, "org/app")).toEqual({
+    id: "org/app",
+    path: "org/app",
+    who,
+    operation: "",
+    info: "",
+    version: "",
+    created: "",
+  });
+});
+
+it.each([false, undefined])("finds no lock where locked is %j, whatever reason is left", (locked) => {
+  expect(lockOfWorkspace({ attributes: { locked, "locked-reason": "audit" } }, "org/app")).toBeUndefined();
+});
