@@ -129,6 +129,8 @@ describe("the order of the rules", () => {
   it.each([
     ["the option", pinned, { asked: "terraform", env: { LANDFORM_DIALECT: "tofu" } }, "terraform 1.11.4"],
     ["the variable", pinned, { env: { LANDFORM_DIALECT: "tofu" }, program: "terraform" }, "tofu 1.12.6"],
+    ["an empty option", pinned, { asked: "", env: { LANDFORM_DIALECT: "terraform" }, program: "tofu" }, "tofu 1.8.3"],
+    ["an empty variable", pinned, { env: { LANDFORM_DIALECT: "" }, program: "tofu" }, "tofu 1.8.3"],
     ["an unknown name", {}, { asked: "terraform-0.12" }, "Unknown dialect"],
     ["a command with a release", pinned, { program: "terraform-1.15" }, "terraform 1.15.5"],
     ["a command in capitals", pinned, { program: "Terraform-1.15.EXE" }, "terraform 1.15.5"],
