@@ -20,6 +20,7 @@ import type { Block, Scope } from "@landform/hcl";
 import { type BlockSchema, emptyBlocks, type NestedBlockSchema, nestedBlockType, shapeOf } from "@landform/schema";
 import type { AmbiguousAttribute } from "./attributes-as-blocks.js";
 import { decodeObject } from "./decode-body.js";
+import { concealedSingleBlock } from "./without-block-marks.js";
 
 /** Decode all blocks of one type in a body to the one value they make. `missingItemRange` is where one could be added. */
 export function decodeBlocks(
@@ -80,7 +81,7 @@ function decodeSingle(
     const detail = `There is another ${name} block at ${formatRange(block.headerRange)}. Merge the two.`;
     diags.add({ severity: "error", summary: `Duplicate ${name} block`, detail, subject: second.headerRange });
   }
-  return decodeObject(block.body, nested.block, scope, diags);
+  return concealedSingleBlock(decodeObject(block.body, nested.block, scope, diags), nested.block, marksOf(block));
 }
 
 function decodeSequence(

@@ -20,12 +20,20 @@ const around = (block: BlockSchema): BlockSchema => ({
 });
 const legacy = around(around({ attributes, blockTypes: new Map() }));
 const modern = { ...legacy, attributes: new Map([["o", { type: objectOf({}), optional: true }]]) };
+const single = (schema) => ({
+  ...schema,
+  blockTypes: new Map([["b", { ...schema.blockTypes.get("b"), nesting: "single" }]]),
+});
 const scope = { variables: new Map([["secret", withMark(tupleValue([stringValue("x")]), "sensitive")]]) };
 
 it.each([
   { schema: legacy, content: "v = b.value", want: [".b[0].v"] },
   { schema: legacy, content: "b { v = b.value }", want: [".b[0] concealed"] },
   { schema: modern, content: "v = b.value", want: [".b[0]", ".b[0].v"] },
+  { schema: single(legacy), content: "v = b.value", want: [".b.v"] },
+  { schema: single(modern), content: "v = b.value", want: [".b.v"] },
+  { schema: single(legacy), content: "b { v = b.value }", want: [".b concealed"] },
+  { schema: single(modern), content: "b { v = b.value }", want: [".b concealed"] },
 ])("a sensitive for_each with $content marks $want", ({ schema, content, want }) => {
   const body = parseConfig(`dynamic "b" {\nfor_each = secret\ncontent {\n${content}\n}\n}`, "main.tf").value;
   const { paths } = withoutMarksDeepWithPaths(decodeBody(body, schema, scope, new DiagnosticList()));

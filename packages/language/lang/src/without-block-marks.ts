@@ -5,6 +5,7 @@ import {
   elementsOf,
   isSecret,
   listValue,
+  type Marks,
   objectValue,
   rawEquals,
   type Value,
@@ -21,14 +22,24 @@ import { type BlockSchema, emptyBlocks, type NestedBlockSchema } from "@landform
 export function withoutBlockMarks(block: Value, schema: BlockSchema): Value {
   if (block.kind !== "known" || !containsMarked(block)) return block;
   const { value, marks } = withoutMarks(block);
-  const hasUnmarkedParts = marks.size > 0 && hasNestedBlocks(value, schema);
   const members = Array.from(asMap(value), ([name, member]): [string, Value] => {
     const nested = schema.blockTypes.get(name);
     return [name, nested === undefined ? member : inNested(member, nested)];
   });
   const unmarked = objectValue(new Map(members));
-  const isConfidential = isSecret(marks) || marks.has("ephemeral");
-  return hasUnmarkedParts && isConfidential ? conceal(unmarked, "the sensitive for_each of a dynamic block") : unmarked;
+  return hasUnmarkedSecrets(value, schema, marks) ? conceal(unmarked, secretLabel) : unmarked;
+}
+
+/** A single block never gets the marks of its `for_each`, so it is concealed by the same rule. */
+export function concealedSingleBlock(block: Value, schema: BlockSchema, forEachMarks: Marks): Value {
+  return hasUnmarkedSecrets(block, schema, forEachMarks) ? conceal(block, secretLabel) : block;
+}
+
+const secretLabel = "the sensitive for_each of a dynamic block";
+
+function hasUnmarkedSecrets(block: Value, schema: BlockSchema, forEachMarks: Marks): boolean {
+  const isConfidential = isSecret(forEachMarks) || forEachMarks.has("ephemeral");
+  return isConfidential && block.kind === "known" && hasNestedBlocks(block, schema);
 }
 
 function inNested(blocks: Value, { nesting, block }: NestedBlockSchema): Value {
