@@ -257,3 +257,18 @@ it.each([
   expect(diagnostics).toBe("");
   expect(state.outputs.get("a")?.value).toEqual(stringValue(want.join(",")));
 });
+
+it("keeps an ignored value in a set although it lacks the prefix of the unknown value in the code", async () => {
+  const cloud = new TestCloud();
+  const withElements = (elements) => `resource "test_object" "a" { value = toset([${elements}]) }\n`;
+  const first = await applied(withElements('{ port = "80", note = "db-1" }, { port = "22", note = "db-2" }'), {
+    cloud,
+  });
+  const unknown = '{ port = test_object.b.id == "" ? "1" : "80", note = "web-${test_object.b.id}" }';
+  const files = {
+    "main.tf": `${withElements(unknown)}resource "test_object" "b" {}`,
+    "landform.hcl": 'lifecycle "*.a" { ignore_changes = [value[*].note] }',
+  };
+  const { state, diagnostics } = await applied(files, { cloud, priorState: first.state });
+  expect([diagnostics, formatState(state).match(/"note":"[^"]+"/)[0]]).toEqual(["", '"note":"db-1"']);
+});

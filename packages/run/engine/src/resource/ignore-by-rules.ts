@@ -134,7 +134,9 @@ function keepInSet(
 
 /** `a`, with unknown values where `b` differs. */
 function eitherOf(a: Value, b: Value): Value {
-  if (a.kind === "unknown" || rawEquals(a, b)) return a;
+  if (rawEquals(a, b)) return a;
+  // What is known about `a`, such as its prefix, need not hold for `b`.
+  if (a.kind === "unknown") return withMarks(unknownValue(a.type), a.marks);
   const steps = stepsInto(a);
   const others = stepsInto(b);
   if (steps.length === 0 || steps.length !== others.length || steps.some((step) => valueAt(b, [step]) === undefined))
