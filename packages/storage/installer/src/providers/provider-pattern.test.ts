@@ -17,6 +17,7 @@ describe("parseProviderPattern", () => {
     ],
     ["*/acme/*", 'invalid provider matching pattern "*/acme/*": a * for the host needs */*/*'],
     ["acme/b_r", '"b_r" in the pattern "acme/b_r" is neither a provider type nor *'],
+    ["bad host/acme/foo", 'invalid hostname in provider matching pattern "bad host/acme/foo": "bad host"'],
   ])("%s", (text, want) => {
     const pattern = parseProviderPattern(text, host);
     expect(isPatternError(pattern) ? pattern.message : formatProvider(pattern)).toBe(want);
