@@ -10,7 +10,8 @@ import { formatPlan } from "../testing/format-plan.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { ProviderGate } from "./provider-gate.js";
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
+// A plan orders its reads by how long they take, so that clock is simulated too.
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date", "performance"] }));
 afterEach(() => void vi.useRealTimers());
 
 const { defineResource, defineEphemeral } = withClient<string>();
@@ -76,9 +77,8 @@ async function run(operation, files, { dialect = tofu, onConfigure, ...options }
   });
   while (!isDone) {
     vi.advanceTimersToNextTimer();
-    // The second turn is for a limiter that has yielded.
-    await nextTurn();
-    await nextTurn();
+    // Limiters yield to the event loop, and the clock must not jump to a distant timer meanwhile.
+    for (let turn = 0; turn < 6; turn++) await nextTurn();
   }
   return { ...(await result), ...seen, ms: Date.now() - startedAt };
 }
