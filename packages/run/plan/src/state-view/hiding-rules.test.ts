@@ -29,6 +29,9 @@ const remote = "data.terraform_remote_state.r";
 describe("the secret places of a.b", () => {
   const user = { "a.b": { url: `pg://${secret}@db`, size: 1 } };
   const both = new Set(["a.b", "a.c"]);
+  const rotated = { key: "new", sensitive: ["key"] };
+  /** Versions of `a.b` with a record, and then one without the object. */
+  const untilRemoved = (...objects) => [...objects.map((object) => recorded({ "a.b": object })), recorded({})];
 
   it.each([
     { title: "a mark and its copy", versions: [{ "a.b": { ...holder, size: 1 } }], want: "copy key" },
@@ -47,6 +50,100 @@ describe("the secret places of a.b", () => {
       title: "a mark that came after the record",
       versions: [recorded({ "a.b": plain }), { "a.b": holder }],
       want: "copy key",
+    },
+    {
+      title: "a copy of a value whose place was marked later",
+      versions: untilRemoved(
+        { input: ["secret"], result: ["secret"] },
+        { input: ["new"], result: [], sensitive: ["input.0"] },
+      ),
+      want: "input[0] result[0]",
+    },
+    { title: "that copy without a record", versions: [{ "a.b": plain }, { "a.b": rotated }], want: "copy key" },
+    {
+      title: "that copy inside a text",
+      versions: untilRemoved({ key: secret, url: `pg://${secret}@db`, size: 1 }, rotated),
+      want: "key url",
+    },
+    {
+      title: "that copy if only a record has the place",
+      versions: [recorded({ "a.b": plain }), recorded({ "a.b": { key: "new" } }, { objects: { "a.b": ["key"] } })],
+      want: "copy key",
+    },
+    {
+      title: "that copy beside a mark that all versions have",
+      versions: untilRemoved(
+        { ...plain, pin: "p1", sensitive: ["pin"] },
+        { key: "new", pin: "p1", sensitive: ["key", "pin"] },
+      ),
+      want: "copy key pin",
+    },
+    {
+      title: "that copy at its earlier address",
+      versions: [recorded({ "a.b": plain }), recorded({ "a.c": rotated })],
+      known: { aliases: new Map([["a.b", both]]) },
+      want: "copy key",
+    },
+    {
+      title: "that copy of a text in which a member was marked later",
+      versions: untilRemoved({ doc: "k=old", copy: "k=old" }, { doc: { k: "new" }, sensitive: ["doc.k"] }),
+      want: "copy doc doc.k",
+    },
+    {
+      title: "that copy if it outlasts the value",
+      versions: untilRemoved({ key: secret }, { copy: secret }, rotated),
+      want: "copy key",
+    },
+    {
+      title: "that copy beside the mark, without a record",
+      versions: [{ "a.b": plain }, { "a.b": { ...rotated, copy: secret } }],
+      want: "copy key",
+    },
+    {
+      title: "a text that stays plain beside the later mark",
+      versions: untilRemoved(
+        { key: "web-1", name: "web-1", arn: "arn:web-1" },
+        { ...rotated, name: "web-1", arn: "arn:web-1" },
+      ),
+      want: "key",
+    },
+    {
+      title: "a text that moves to a plain place",
+      versions: untilRemoved({ key: "web-1" }, { ...rotated, name: "web-1" }),
+      want: "key",
+    },
+    {
+      title: "a number that stays plain",
+      versions: untilRemoved({ key: 0, size: 0 }, { ...rotated, size: 0 }),
+      want: "key",
+    },
+    {
+      title: "a plain value that has replaced the secret",
+      versions: [recorded({ "a.b": rotated }), recorded({ "a.b": { key: "web-1", name: "web-1" } })],
+      want: "key",
+    },
+    {
+      title: "the other members of a map that gains a secret",
+      versions: untilRemoved(
+        { tags: { name: "web-1" }, name: "web-1" },
+        { tags: { key: "new" }, sensitive: ["tags.key"] },
+      ),
+      want: "tags.key",
+    },
+    ...["", null, true].map((key) => ({
+      title: `${JSON.stringify(key)} before the mark`,
+      versions: untilRemoved({ key, other: key }, rotated),
+      want: "key",
+    })),
+    {
+      title: "a word inside a longer one",
+      versions: untilRemoved({ key: "postgres", engine: "postgresql" }, rotated),
+      want: "key",
+    },
+    {
+      title: "the earlier value of another object's mark",
+      versions: [recorded({ ...user, "a.c": plain }), recorded({ ...user, "a.c": rotated })],
+      want: "",
     },
     {
       title: "a mark of today's code",

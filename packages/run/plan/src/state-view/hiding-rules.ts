@@ -30,6 +30,13 @@ export interface KnownSecrets {
   readonly showsAll?: boolean;
 }
 
+/** An entry in one of the versions. */
+interface Side {
+  readonly version: StateContents;
+  readonly value: unknown;
+  readonly marked: readonly Part[];
+}
+
 export class HidingRules {
   readonly #versions: readonly StateContents[];
   readonly #current: StateContents;
@@ -139,25 +146,48 @@ export class HidingRules {
     const sides = this.#versions.flatMap((version) =>
       addresses.flatMap((each) => {
         const entry = version.entries.get(each);
-        return entry === undefined ? [] : { version, entry, value: storedValue(entry) };
+        if (entry === undefined) return [];
+        return { version, entry, value: storedValue(entry), marked: this.#markedParts(entry, version) };
       }),
     );
-    const marked = sides.flatMap(({ entry, version }) => this.#markedParts(entry, version));
-    const secrets = new Set(marked.flatMap(({ value }) => textsIn(value)));
+    const marked = sides.flatMap((side) => side.marked);
+    const places = [...new Map(marked.map(({ steps }) => [JSON.stringify(steps), steps])).values()];
+    const secrets = textsOf(marked);
+    const hasUnmarkedSecret = this.#unmarkedSecretTest(sides, places, secrets);
     // An object that has moved has its present marks at another address.
     const isGone = !this.#current.entries.has(address);
     // Providers copy secrets into other attributes of the same object, and those have no mark.
     const copies = sides.flatMap(({ version, entry, value }) => {
       const own = createSecretMasker(secrets.difference(searchedTexts(entry, version)));
       const isSecret = (text: string): boolean =>
-        own.hasSecret(text) || this.#isSecretIn(version)(text) || (isGone && this.#isMarkedTextIn(version)(text));
+        own.hasSecret(text) ||
+        hasUnmarkedSecret(text) ||
+        this.#isSecretIn(version)(text) ||
+        (isGone && this.#isMarkedTextIn(version)(text));
       return placesOf(value, [], isSecret, entry.kind === "output");
     });
-    // One version can have a text, such as JSON, where another marks a member.
-    const texts = sides
-      .flatMap(({ value }) => marked.map(({ steps }) => follow(value, steps)))
-      .filter(({ value }) => typeof value === "string" && value !== "");
-    return [...[...marked, ...texts].map(({ steps }) => steps), ...copies];
+    const hidden = sides.flatMap(({ value }) => partsHiddenBy(places, value));
+    return [...hidden.map(({ steps }) => steps), ...copies];
+  }
+
+  /**
+   * A test for whether a text holds a value that no version marks, but that one has at a marked place. A text is plain if a
+   * record leaves it unmarked in the current version, or in one that has marks and no such value.
+   */
+  #unmarkedSecretTest(
+    sides: readonly Side[],
+    places: readonly Steps[],
+    markedSecrets: ReadonlySet<string>,
+  ): (text: string) => boolean {
+    const unmarkedIn = memoize(({ value }: Side) => textsOf(partsHiddenBy(places, value)).difference(markedSecrets));
+    const secrets = sides.flatMap((side) => [...unmarkedIn(side)]);
+    if (secrets.length === 0) return () => false;
+    const isTrusted = (side: Side): boolean =>
+      side.version.marks.isComplete &&
+      (side.version === this.#current || (side.marked.length > 0 && unmarkedIn(side).size === 0));
+    const plain = textsOf(sides.filter(isTrusted));
+    const { hasSecret } = createSecretMasker(new Set(secrets));
+    return (text) => !plain.has(text) && hasSecret(text);
   }
 
   #markedParts(entry: StateEntry, version: StateContents): readonly Part[] {
@@ -183,10 +213,21 @@ function partsAt(entry: StateEntry, paths: readonly Steps[]): readonly Part[] {
     .map((steps) => follow(value, steps));
 }
 
+/** The parts of `value` at these places. One version can have a text, such as JSON, where another marks a member. */
+function partsHiddenBy(places: readonly Steps[], value: unknown): readonly Part[] {
+  return places.flatMap((place) => {
+    const part = follow(value, place);
+    return part.steps.length === place.length || (typeof part.value === "string" && part.value !== "") ? part : [];
+  });
+}
+
+function textsOf(parts: readonly { readonly value: unknown }[]): ReadonlySet<string> {
+  return new Set(parts.flatMap(({ value }) => textsIn(value)));
+}
+
 /** The texts whose copies in `entry` the record of its version already lists. */
 function searchedTexts(entry: StateEntry, { marks }: StateContents): ReadonlySet<string> {
-  const parts = marks.isComplete ? partsAt(entry, [...entry.sensitivePaths, ...entry.concealedPaths]) : [];
-  return new Set(parts.flatMap(({ value }) => textsIn(value)));
+  return textsOf(marks.isComplete ? partsAt(entry, [...entry.sensitivePaths, ...entry.concealedPaths]) : []);
 }
 
 function holdsOneOf(secrets: readonly unknown[]): (text: string) => boolean {
