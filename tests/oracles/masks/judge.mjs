@@ -43,6 +43,9 @@ const unsteady = [
 ];
 const unsteadyPattern = new RegExp(unsteady.map(({ source }) => source).join("|"), "g");
 
+/** The lines that only a slow run prints. */
+const slowRunPattern = / elapsed\]|^(?:Acquiring|Releasing) state lock\. This may take a few moments\.\.\.$/;
+
 /** The manual accepts a provider's digest of a secret, such as the ID of a `local_file`. */
 const digestPattern = /\bcontent_(?:md5|sha|base64sha)|\bid\b\W+[0-9a-f]{40}\b/;
 
@@ -100,7 +103,7 @@ export function hasSameLeak(others, { view, text }) {
 
 function linesOf(text) {
   const lines = stripVTControlCharacters(text).replace(unsteadyPattern, "…").split("\n");
-  return new Set(lines.filter((line) => !line.includes(" elapsed]")).map((line) => line.trim()));
+  return new Set(lines.filter((line) => !slowRunPattern.test(line)).map((line) => line.trim()));
 }
 
 function valuesIn(text) {
