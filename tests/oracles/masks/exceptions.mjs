@@ -1,22 +1,20 @@
-// The findings that do not fail the oracle. They are still counted.
+// The findings that do not fail the oracle, on the command line and with `--server`. They are still counted.
 
-/** @type {{ seeds: number[], kind: "leak" | "mask", views: string[], reason: string }[]} */
-const exceptions = [
+const omittedElements =
+  "A summary omits the old elements of a collection that becomes unknown, with or without a secret.";
+const sensitiveVariable =
+  "The edit passes a plain value to a module's sensitive variable. Terraform shows the provider's copy of it.";
+
+export const terminalExceptions = [
   {
-    seeds: [1002, 1008, 1010, 1011, 1014, 1016, 1021, 1025, 1034, 1036, 1038, 1040, 1047, 1049, 1056],
-    kind: "mask",
-    views: ["show -markdown", "comment"],
-    reason: "A summary omits the old elements of a collection that becomes unknown, with or without a secret.",
+    cases: [1002, 1008, 1010, 1011, 1014, 1016, 1021, 1025, 1034, 1036, 1038, 1040, 1047, 1049, 1056],
+    fault: /^mask in show -markdown,/,
+    reason: omittedElements,
   },
-  {
-    seeds: [1003, 1021],
-    kind: "mask",
-    views: ["show", "state pages"],
-    reason:
-      "The edit passes a plain value to a module's sensitive variable. Terraform shows the provider's copy of it.",
-  },
+  { cases: [1003, 1021], fault: /^mask in show,/, reason: sensitiveVariable },
 ];
 
-export function isException(seed, { kind, view }) {
-  return exceptions.some((each) => each.seeds.includes(seed) && each.kind === kind && each.views.includes(view));
-}
+export const serverExceptions = [
+  { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },
+  { cases: [1003], fault: /^mask in state pages,/, reason: sensitiveVariable },
+];

@@ -7,6 +7,7 @@
 // - A needless mask is a plain value that Terraform shows, and that the build's matching view lacks.
 //
 // It fails for either in a version that landform wrote, and for a leak that the `--old` build lacks, unless exceptions.mjs lists it.
+// It also fails for a listed finding that is gone.
 // A build is `source`, `release` or a commit. `--keep` stores the views of Terraform and of commits for the next call: empty that
 // directory when you change the stories. `--verbose` lists every finding, and for a single seed prints the story.
 //
@@ -16,8 +17,9 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { writeFiles } from "../../support/directories.mjs";
 import { startGitea } from "../../support/servers/gitea.mjs";
+import { compareWithList } from "../compare-with-list.mjs";
 import { createRunner } from "../regress/runners.mjs";
-import { isException } from "./exceptions.mjs";
+import { serverExceptions, terminalExceptions } from "./exceptions.mjs";
 import { withSecrets } from "./inputs.mjs";
 import { findingsOf, hasSameLeak, plainValuesOf, viewNames } from "./judge.mjs";
 import { playOnServer, startServer } from "./server.mjs";
@@ -96,16 +98,17 @@ async function kept(name, compute) {
 }
 
 function report(seed, findings, oldFindings) {
+  const found = [];
   for (const finding of findings.filter(({ kind }) => kind === "leak" || kind === "mask")) {
     const { kind, view, writer, text } = finding;
     const isNewLeak = kind === "leak" && oldFindings !== undefined && !hasSameLeak(oldFindings, finding);
-    const isFault = (writer === "landform" || isNewLeak) && !isException(seed, finding);
-    if (isFault) faults++;
-    if (isFault || flags.verbose)
-      console.log(
-        `seed ${seed}: ${isNewLeak ? "new " : ""}${kind} in ${view}, written by ${writer}: ${text.slice(0, 140)}`,
-      );
+    const line = `${isNewLeak ? "new " : ""}${kind} in ${view}, written by ${writer}: ${text.slice(0, 140)}`;
+    if (writer === "landform" || isNewLeak) found.push(line);
+    if (flags.verbose) console.log(`seed ${seed}: ${line}`);
   }
+  const { verdict, lines } = compareWithList(flags.server ? serverExceptions : terminalExceptions, seed, found);
+  if (verdict === "fails") faults += lines.length;
+  for (const line of lines) console.log(`seed ${line}`);
 }
 
 function printTable({ runner, findings }) {
