@@ -10,11 +10,10 @@ import {
   withMark,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { DiagnosticList, noBytes } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { parseConfig } from "@landform/hcl";
-import { impliedType } from "@landform/schema";
 import { attribute, blockOf, objectOf } from "../../packages/language/schema/src/testing.js";
+import { resourceInstance } from "./resource-instance.js";
 
 const thingSchema = blockOf({
   arn: attribute("computed"),
@@ -27,15 +26,6 @@ export const testProvider = { hostname: "registry.terraform.io", namespace: "has
 
 /** The attributes that are not given are null. */
 export const thing = (attributes) => objectOf(thingSchema, attributes);
-
-export const decodedThing = (value: Value, metadata?) => ({
-  status: "ready",
-  value,
-  private: noBytes,
-  dependencies: [],
-  createBeforeDestroy: false,
-  ...metadata,
-});
 
 export const identitySchema = (version: number) => ({
   version,
@@ -62,8 +52,6 @@ export function marksIn(value: Value): string[] {
   return paths.map(({ path, marks }) => `${formatPath(path)} ${marks.has("sensitive") ? "sensitive" : "concealed"}`);
 }
 
-export const summariesOf = ({ items }: DiagnosticList) => items.map(({ summary }) => summary);
-
 /**
  * `answers` has a response, or a function from the request to one, for each method that may be called. `requests` gets the
  * last request of each. Further options replace members of the instance's block.
@@ -79,7 +67,6 @@ export function answeringInstance(answers, options = {}) {
     ...rest
   } = options;
   const requests = {};
-  const events = [];
   const methods = Object.entries(answers).map(([method, answer]) => [
     method,
     async (request) => {
@@ -87,11 +74,7 @@ export function answeringInstance(answers, options = {}) {
       return { diagnostics: [], ...(typeof answer === "function" ? answer(request) : answer) };
     },
   ]);
-  const address = parseAbsResourceInstance(name);
   const block = {
-    typeName: address.resource.type,
-    schema: { version, block: schema },
-    type: impliedType(schema),
     provider: {
       address: { module: [], provider: testProvider, ...(alias && { alias }) },
       provider: Object.fromEntries(methods),
@@ -99,9 +82,8 @@ export function answeringInstance(answers, options = {}) {
     },
     dialect: dialects["terraform-1.15"],
     root: { module: { providerMetas: new Map() }, children: new Map() },
-    emit: (event) => events.push(event),
     ...rest,
   };
-  const declaration = { ...address.resource, body: parseConfig("", "main.tf").value, ...config };
-  return { instance: { block, address, name, config: declaration }, requests, events, diags: new DiagnosticList() };
+  const declaration = { ...parseAbsResourceInstance(name).resource, body: parseConfig("", "main.tf").value, ...config };
+  return { ...resourceInstance({ name, config: declaration }, { version, block: schema }, block), requests };
 }

@@ -1,15 +1,14 @@
 // Resource instances and conditions for tests that call one step of the engine, without a walk.
-import { parseAbsResourceInstance } from "@landform/addrs";
-import { allResources, type CheckRule } from "@landform/config";
+import type { CheckRule } from "@landform/config";
 import { dynamicUnknown } from "@landform/cty";
 import { type Diagnostic, formatRange } from "@landform/diagnostics";
 import { traversalsIn } from "@landform/hcl";
-import { impliedType } from "@landform/schema";
 import { blockOf } from "../../packages/language/schema/src/testing.js";
 import { errorAt } from "../../packages/run/engine/src/diagnostics.js";
 import type { ModuleScope } from "../../packages/run/engine/src/evaluate/module-scope.js";
 import type { ConfiguredInstance } from "../../packages/run/engine/src/resource/resource-block.js";
-import { loadFiles, tofu } from "../../packages/run/engine/src/testing/engine-fixture.js";
+import { tofu } from "../../packages/run/engine/src/testing/engine-fixture.js";
+import { loadResource, resourceInstance } from "./resource-instance.js";
 import { expressionOf, notationScope } from "./value-notation.js";
 
 const providerAddress = { module: [], provider: { hostname: "example.com", namespace: "acme", type: "test" } };
@@ -20,19 +19,10 @@ export async function configuredInstance(
   source: string,
   { dialect = tofu, schema = blockOf({}), provider = {}, ...members } = {},
 ): Promise<ConfiguredInstance> {
-  const { module } = await loadFiles({ "main.tf": source }, dialect);
-  const [config] = allResources(module);
-  const block = {
-    typeName: config.type,
-    schema: { version: 0, block: schema },
-    type: impliedType(schema),
-    provider: { address: providerAddress, provider },
-    dialect,
-    functions: { settle: (work) => work() },
-    ...members,
-  };
-  const address = parseAbsResourceInstance(name);
-  return { name, address, config, block, scope: notationScope(dialect) };
+  const { config } = await loadResource(source, dialect);
+  const block = { provider: { address: providerAddress, provider }, dialect, ...members };
+  const declared = { name, config, scope: notationScope(dialect) };
+  return resourceInstance(declared, { version: 0, block: schema }, block).instance;
 }
 
 /** Its parts are in files of their own, named `condition`, `message` and `rule`. */

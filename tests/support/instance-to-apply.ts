@@ -3,6 +3,7 @@
 //   id=1 name=a              Two strings.
 //   id=?                     An unknown string.
 //   name=a:sensitive         A marked one. The other marks are concealed and ephemeral.
+import { formatResource } from "@landform/addrs";
 import {
   asMap,
   conceal,
@@ -16,12 +17,12 @@ import {
   valueFromJson,
   withMark,
 } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import { encodeObject } from "@landform/state";
 import { attribute, blockOf, plainValue } from "../../packages/language/schema/src/testing.js";
 import { ProvisionerInstances } from "../../packages/run/engine/src/providers/provisioner-instances.js";
-import { loadFiles, terraform } from "../../packages/run/engine/src/testing/engine-fixture.js";
+import { terraform } from "../../packages/run/engine/src/testing/engine-fixture.js";
+import { decodedObject, loadResource, resourceInstance } from "./resource-instance.js";
 
 const attributes = {
   id: attribute("computed"),
@@ -68,10 +69,7 @@ export function notationOf(value) {
     .join(" ");
 }
 
-export function decoded(notation, more = {}) {
-  const metadata = { status: "ready", private: bytes("stored"), dependencies: [], createBeforeDestroy: false };
-  return { value: object(notation), ...metadata, ...more };
-}
+export const decoded = (notation, more = {}) => decodedObject(object(notation), { private: bytes("stored"), ...more });
 
 export const stored = (notation, more = {}) =>
   encodeObject(decoded(notation, more), { schema, identity: identitySchema });
@@ -133,9 +131,8 @@ const withId = (value) => (value.kind === "null" ? value : withAttributes(value,
  * `steps` lists the verbs and commands as they are called, and `requests` has the last request of each.
  */
 export async function instanceIn(source = resource(), { answers = {}, dialect = terraform, ...settings } = {}) {
-  const root = await loadFiles({ "main.tf": source }, dialect);
-  const [[name, config]] = [...root.module.managedResources, ...root.module.dataResources];
-  const [steps, requests, events] = [[], {}, []];
+  const { root, config } = await loadResource(source, dialect);
+  const [steps, requests] = [[], {}];
   const answer = (verb, request, step = verb) => {
     steps.push(step);
     requests[verb] = request;
@@ -148,9 +145,6 @@ export async function instanceIn(source = resource(), { answers = {}, dialect = 
   const provision = async (request) =>
     answer("provision", request, `run ${asMap(request.config).get("command").raw}`).diagnostics;
   const block = {
-    typeName: "test_object",
-    schema,
-    type,
     provider: {
       address: { module: [], provider: { hostname: dialect.registryHost, namespace: "hashicorp", type: "test" } },
       provider: Object.fromEntries(methods),
@@ -159,20 +153,12 @@ export async function instanceIn(source = resource(), { answers = {}, dialect = 
     capabilities: { storePlannedPrivate: true },
     dialect,
     root,
-    dependencies: [],
-    createBeforeDestroy: false,
-    rules: [],
-    functions: { settle: (work) => work() },
-    emit: (event) => events.push(event),
     provisioners: new ProvisionerInstances({ get: () => ({ provision }) }),
     ...settings,
   };
-  const address = { module: [], resource: { mode: config.mode, type: "test_object", name: "a" }, key: undefined };
   const scope = { variables: new Map([["var", objectValue(variables)]]) };
-  return { instance: { block, address, name, config, scope }, steps, requests, events, diags: new DiagnosticList() };
+  return { ...resourceInstance({ name: formatResource(config), config, scope }, schema, block), steps, requests };
 }
-
-export const summariesOf = ({ items }) => items.map(({ summary }) => summary);
 
 /** A guard that notes what it sees, and refuses its `refusedCall`, counted from one. */
 export function watchingGuard(refusedCall = 0) {

@@ -1,5 +1,5 @@
 // One resource instance with a scripted provider, for tests of the engine's functions that need no walk.
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatResource } from "@landform/addrs";
 import {
   asString,
   attributeStep,
@@ -23,11 +23,11 @@ import { type Diagnostic, DiagnosticList, noBytes } from "@landform/diagnostics"
 import { dialectNamed, languageOf } from "@landform/dialect";
 import { evaluate, parseExpression } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
-import { impliedType, withoutWriteOnly } from "@landform/schema";
+import { withoutWriteOnly } from "@landform/schema";
 import { attribute, blockOf, objectOf } from "../../packages/language/schema/src/testing.js";
 import { DeferralSink } from "../../packages/run/engine/src/resource/deferral/deferral-sink.js";
-import { loadFiles } from "../../packages/run/engine/src/testing/engine-fixture.js";
 import { objectWith, provider } from "./journal-notation.js";
+import { loadResource, resourceInstance } from "./resource-instance.js";
 
 const usualMembers = {
   id: attribute("computed"),
@@ -41,11 +41,8 @@ export const object = (data: Record<string, unknown> | null) => objectOf(blockOf
 
 export const bytes = (text: string) => new TextEncoder().encode(text);
 
-/** An object of the state, before and after it is decoded. */
+/** An object of the state. */
 export const stored = (data: object, rest = {}) => objectWith({ attributesJson: JSON.stringify(data), ...rest });
-export function decoded(value: Value, rest = {}) {
-  return { status: "ready", value, private: noBytes, dependencies: [], createBeforeDestroy: false, ...rest };
-}
 
 /** Answers of the provider. */
 export const fails = { diagnostics: [{ severity: "error", summary: "Refused", detail: "" }] };
@@ -121,10 +118,7 @@ const methods = (schema) => ({
 export async function scriptedInstance(body = "", options = {}) {
   const { mode = "resource", dialect: name = "terraform", answers = {}, members = {}, capabilities = {} } = options;
   const dialect = dialectNamed(name);
-  const text = `${mode} "test_a" "a" {\n${body}\n}`;
-  const root = await loadFiles({ "main.tf": text }, dialect);
-  const { managedResources, dataResources, ephemeralResources } = root.module;
-  const [config] = [managedResources, dataResources, ephemeralResources].flatMap((each) => [...each.values()]);
+  const { root, config } = await loadResource(`${mode} "test_a" "a" {\n${body}\n}`, dialect);
   const schema = blockOf({ ...usualMembers, ...members });
   const calls: string[] = [];
   const requests = {};
@@ -140,26 +134,17 @@ export async function scriptedInstance(body = "", options = {}) {
   });
   let passed = 0;
   const block = {
-    typeName: "test_a",
-    schema: { version: 0, block: schema },
-    type: impliedType(schema),
     identity: { version: 0, attributes: new Map() },
     provider: { address: provider.config, provider: Object.fromEntries(scripted), schemas: { capabilities } },
-    capabilities: {},
     dialect,
     root,
-    dependencies: [],
     createBeforeDestroy: config.lifecycle.createBeforeDestroy === true,
-    rules: [],
     gate: { pass: async ({ send }) => (++passed === options.interruptedAt ? undefined : send()) },
-    functions: { settle: (work) => work() },
-    emit: () => undefined,
     ...(options.allowsDeferral && { deferrals: new DeferralSink() }),
     ...options.block,
   };
-  const address = { module: [], resource: { mode: config.mode, type: "test_a", name: "a" }, key: undefined };
-  const instance = { block, address, name: formatAbsResourceInstance(address), config, scope };
-  return { instance, calls, requests, diags: new DiagnosticList() };
+  const declared = { name: formatResource(config), config, scope };
+  return { ...resourceInstance(declared, { version: 0, block: schema }, block), calls, requests };
 }
 
 /** A `lifecycle` block with one condition. */

@@ -9,10 +9,10 @@ import {
   notationOf,
   object,
   resource,
-  summariesOf,
   text,
   warning,
 } from "../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { terraform, tofu } from "../testing/engine-fixture.js";
 import { valueOfData } from "../testing/value-of-data.js";
 import { applyResourceChange } from "./apply-change.js";

@@ -6,9 +6,9 @@ import {
   instanceIn,
   notationOf,
   object,
-  summariesOf,
   watchingGuard,
 } from "../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { applyData } from "./apply-data.js";
 
 const data = (name, ...lines) => `data "test_object" "a" {\nname = ${name}\n${lines.join("\n")}\n}\n`;

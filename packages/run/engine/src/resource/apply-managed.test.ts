@@ -15,9 +15,9 @@ import {
   provisioner,
   resource,
   stored,
-  summariesOf,
   watchingGuard,
 } from "../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { terraform, tofu } from "../testing/engine-fixture.js";
 import { valueOfData } from "../testing/value-of-data.js";
 import { applyManaged } from "./apply-managed.js";

@@ -9,8 +9,8 @@ import {
   provisioner,
   resource,
   stored,
-  summariesOf,
 } from "../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { terraform, tofu } from "../testing/engine-fixture.js";
 import { valueOfData } from "../testing/value-of-data.js";
 import { destroyObject } from "./destroy-object.js";

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { answeringInstance, failure, summariesOf, thing } from "../../../../../tests/support/answering-instance.js";
+import { answeringInstance, failure, thing } from "../../../../../tests/support/answering-instance.js";
 import { objectWith } from "../../../../../tests/support/journal-notation.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { DeferralSink } from "./deferral/deferral-sink.js";
 import { startEarlyRead } from "./early-read.js";
 

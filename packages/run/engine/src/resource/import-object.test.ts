@@ -5,14 +5,13 @@ import {
   answeringInstance,
   caution,
   closedGate,
-  decodedThing,
   failure,
   identityOf,
   identitySchema,
   marksIn,
-  summariesOf,
   thing,
 } from "../../../../../tests/support/answering-instance.js";
+import { decodedObject, summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { DeferralSink } from "./deferral/deferral-sink.js";
 import { importObjects } from "./import-object.js";
 
@@ -44,7 +43,7 @@ describe("importObjects", () => {
       importResourceState: { typeName: "test_thing", id: "1" },
       readResource: { typeName: "test_thing", currentState: first.state, private: data },
     });
-    expect(result).toEqual([{ instance, object: decodedThing(newState, { private: Uint8Array.of(2) }) }]);
+    expect(result).toEqual([{ instance, object: decodedObject(newState, { private: Uint8Array.of(2) }) }]);
     expect(summaries).toEqual([]);
   });
 
@@ -55,7 +54,7 @@ describe("importObjects", () => {
       withIdentity,
     );
     expect(requests.importResourceState).toStrictEqual({ typeName: "test_thing", identity });
-    expect(result.map(({ object }) => object)).toEqual([decodedThing(first.state, { private: data, identity })]);
+    expect(result.map(({ object }) => object)).toEqual([decodedObject(first.state, { private: data, identity })]);
   });
 
   it("reports the search and what it has found", async () => {

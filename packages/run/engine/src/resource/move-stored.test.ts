@@ -3,15 +3,14 @@ import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import {
   answeringInstance,
-  decodedThing,
   failure,
   identityOf,
   identitySchema,
-  summariesOf,
   testProvider,
   thing,
 } from "../../../../../tests/support/answering-instance.js";
 import { objectWith } from "../../../../../tests/support/journal-notation.js";
+import { decodedObject, summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { moveStored } from "./move-stored.js";
 
 const targetState = thing({ id: "1" });
@@ -57,7 +56,7 @@ describe("a move to another resource type", () => {
 
   it("returns the provider's object", async () => {
     const { result, summaries } = await move({});
-    expect([result, summaries]).toStrictEqual([decodedThing(targetState, { private: targetPrivate }), []]);
+    expect([result, summaries]).toStrictEqual([decodedObject(targetState, { private: targetPrivate }), []]);
   });
 
   it("keeps the stored metadata, and takes the new identity", async () => {

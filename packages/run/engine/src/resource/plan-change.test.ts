@@ -1,9 +1,9 @@
 import { attributeStep, concealingMarks, markAtPaths, stringValue } from "@landform/cty";
 import { noBytes } from "@landform/diagnostics";
 import { describe, expect, it } from "vitest";
+import { decodedObject } from "../../../../../tests/support/resource-instance.js";
 import {
   bytes,
-  decoded,
   defers,
   evaluated,
   fails,
@@ -22,7 +22,7 @@ import { planChange } from "./plan-change.js";
 async function planned(body, { prior, forced, plannedPrivate, plan, ...options } = {}) {
   const { instance, diags, requests } = await scriptedInstance(body, { answers: { plan }, ...options });
   const value = objectOf(instance.block.schema.block, { id: "1", name: "a" });
-  const stored = prior === null ? undefined : decoded(value, prior);
+  const stored = prior === null ? undefined : decodedObject(value, prior);
   const config = await evaluateConfig(instance, diags);
   const result = await planChange(instance, stored, config, { forced, plannedPrivate }, diags);
   const lines = [result && formatChange(result), ...diags.items.map(formatDiagnostic)];

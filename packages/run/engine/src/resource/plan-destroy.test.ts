@@ -1,8 +1,8 @@
 import { stringValue } from "@landform/cty";
 import { describe, expect, it } from "vitest";
+import { decodedObject } from "../../../../../tests/support/resource-instance.js";
 import {
   bytes,
-  decoded,
   defers,
   evaluated,
   fails,
@@ -20,7 +20,7 @@ const identity = stringValue("one");
 async function removed({ body = "", destroy, prior, ...options }) {
   const { instance, diags, requests } = await scriptedInstance(body ?? "", options);
   const target = body === null ? { ...instance, config: undefined } : instance;
-  const planned = await planRemoval(target, decoded(value, { private: bytes("old"), ...prior }), destroy, diags);
+  const planned = await planRemoval(target, decodedObject(value, { private: bytes("old"), ...prior }), destroy, diags);
   const lines = [planned && formatChange(planned), ...diags.items.map(formatDiagnostic)];
   return { planned, lines, requests: requests.plan };
 }

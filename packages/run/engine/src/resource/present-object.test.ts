@@ -4,15 +4,14 @@ import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import {
   answeringInstance,
-  decodedThing,
   failure,
   identityOf,
   identitySchema,
-  summariesOf,
   testProvider,
   thing,
 } from "../../../../../tests/support/answering-instance.js";
 import { objectWith } from "../../../../../tests/support/journal-notation.js";
+import { decodedObject, summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { mergeAddresses, needsConversion, presentEffects, presentObject } from "./present-object.js";
 
 const otherProvider = { ...testProvider, namespace: "acme" };
@@ -54,7 +53,7 @@ describe("needsConversion", () => {
 
 describe("presentObject", () => {
   const [upgraded, moved, read, early] = ["upgraded", "moved", "read", "early"].map((id) => thing({ id }));
-  const readEarly = { recorded: decodedThing(upgraded), current: decodedThing(early) };
+  const readEarly = { recorded: decodedObject(upgraded), current: decodedObject(early) };
 
   async function present({ refresh = true, answers, ...found }) {
     const { instance, requests, diags } = answeringInstance(
@@ -99,8 +98,8 @@ describe("presentObject", () => {
 });
 
 describe("presentEffects", () => {
-  const old = decodedThing(thing({ id: "1", name: "old" }));
-  const renamed = decodedThing(thing({ id: "1", name: "new" }));
+  const old = decodedObject(thing({ id: "1", name: "old" }));
+  const renamed = decodedObject(thing({ id: "1", name: "new" }));
   const storedAs = (name) => ({
     ...objectWith({ private: noBytes }),
     attributesJson: JSON.stringify({ arn: null, id: "1", name, token: null }),

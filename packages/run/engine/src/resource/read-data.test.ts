@@ -6,10 +6,10 @@ import {
   failure,
   identityOf,
   marksIn,
-  summariesOf,
   thing,
   withSensitive,
 } from "../../../../../tests/support/answering-instance.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { unknownText } from "../../../../language/schema/src/testing.js";
 import { DeferralSink } from "./deferral/deferral-sink.js";
 import { readData } from "./read-data.js";

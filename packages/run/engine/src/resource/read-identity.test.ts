@@ -6,9 +6,9 @@ import {
   caution,
   identityOf,
   identitySchema,
-  summariesOf,
 } from "../../../../../tests/support/answering-instance.js";
 import { objectWith } from "../../../../../tests/support/journal-notation.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { knownIdentity, readIdentity } from "./identity.js";
 
 const identityJson = '{"key":"k"}';

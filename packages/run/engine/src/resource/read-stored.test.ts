@@ -7,10 +7,10 @@ import {
   identityOf,
   identitySchema,
   marksIn,
-  summariesOf,
   thing,
 } from "../../../../../tests/support/answering-instance.js";
 import { objectWith } from "../../../../../tests/support/journal-notation.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { readStored } from "./read-stored.js";
 import { storedForm } from "./stored-form.js";
 

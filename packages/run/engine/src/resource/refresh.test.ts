@@ -4,15 +4,14 @@ import {
   answeringInstance,
   caution,
   closedGate,
-  decodedThing,
   failure,
   identityOf,
   identitySchema,
   marksIn,
-  summariesOf,
   thing,
   withSensitive,
 } from "../../../../../tests/support/answering-instance.js";
+import { decodedObject, summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { unknownText } from "../../../../language/schema/src/testing.js";
 import { DeferralSink } from "./deferral/deferral-sink.js";
 import { refreshObject } from "./refresh.js";
@@ -20,7 +19,7 @@ import { refreshObject } from "./refresh.js";
 const old = thing({ id: "1", name: "old" });
 const renamed = thing({ id: "2", name: "new" });
 
-async function refresh(answer, { prior = decodedThing(old), deposedKey, ...options } = {}) {
+async function refresh(answer, { prior = decodedObject(old), deposedKey, ...options } = {}) {
   const run = answeringInstance({ readResource: { private: prior.private, ...answer } }, options);
   const result = await refreshObject(run.instance, prior, run.diags, deposedKey);
   return { ...run, result, summaries: summariesOf(run.diags) };
@@ -29,7 +28,7 @@ async function refresh(answer, { prior = decodedThing(old), deposedKey, ...optio
 describe("refreshObject", () => {
   it("replaces the value, the private data and the identity, and keeps the rest", async () => {
     const kept = { status: "tainted", dependencies: ["test_thing.b"], createBeforeDestroy: true };
-    const prior = decodedThing(old, { ...kept, private: Uint8Array.of(1), identity: identityOf("old") });
+    const prior = decodedObject(old, { ...kept, private: Uint8Array.of(1), identity: identityOf("old") });
     const answer = { newState: renamed, private: Uint8Array.of(2), newIdentity: identityOf("new") };
     const { result, requests } = await refresh(answer, { prior, identity: identitySchema(0) });
     expect(requests.readResource).toStrictEqual({
@@ -46,7 +45,7 @@ describe("refreshObject", () => {
   it("sends and returns no identity for an object that has none", async () => {
     const { result, requests } = await refresh({ newState: old });
     expect(requests.readResource).not.toHaveProperty("currentIdentity");
-    expect(result).toStrictEqual({ object: decodedThing(old) });
+    expect(result).toStrictEqual({ object: decodedObject(old) });
   });
 
   it("finds that an object is gone", async () => {
@@ -71,7 +70,7 @@ describe("refreshObject", () => {
     const deferrals = new DeferralSink();
     const { result, requests, events } = await refresh({ newState: renamed, deferred: "absentPrereq" }, { deferrals });
     expect(requests.readResource.deferralAllowed).toBe(true);
-    expect([result, deferrals.reason]).toEqual([{ object: decodedThing(old) }, "absentPrereq"]);
+    expect([result, deferrals.reason]).toEqual([{ object: decodedObject(old) }, "absentPrereq"]);
     expect(events.map(({ kind }) => kind)).toEqual(["refreshStart", "refreshDone"]);
   });
 
@@ -124,7 +123,7 @@ describe("a refresh fails", () => {
 
 describe("a secret in a refreshed object", () => {
   const plain = thing({ id: "1", name: "s3cret-name", arn: "arn:s3cret-name" });
-  const prior = decodedThing(withSensitive(plain, "name"));
+  const prior = decodedObject(withSensitive(plain, "name"));
 
   it("reaches the provider without its mark", async () => {
     expect((await refresh({ newState: plain }, { prior })).requests.readResource.currentState).toEqual(plain);

@@ -7,8 +7,8 @@ import {
   instanceIn,
   notationOf,
   storedNotation,
-  summariesOf,
 } from "../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../tests/support/resource-instance.js";
 import { decodedValue, noteDecoded, storedForm, withMetadataOf } from "./stored-form.js";
 
 const { instance } = await instanceIn();

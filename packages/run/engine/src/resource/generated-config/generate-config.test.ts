@@ -5,9 +5,9 @@ import {
   answeringInstance,
   caution,
   failure,
-  summariesOf,
   withSensitive,
 } from "../../../../../../tests/support/answering-instance.js";
+import { summariesOf } from "../../../../../../tests/support/resource-instance.js";
 import { attribute, blockOf, objectOf, unknownText } from "../../../../../language/schema/src/testing.js";
 import { generateBody, generateConfig } from "./generate-config.js";
 

@@ -7,10 +7,10 @@ import {
   object,
   provisioner,
   resource,
-  summariesOf,
   warning,
   watchingGuard,
 } from "../../../../../../tests/support/instance-to-apply.js";
+import { summariesOf } from "../../../../../../tests/support/resource-instance.js";
 import { ProvisionerInstances } from "../../providers/provisioner-instances.js";
 import { runProvisioners } from "./run-provisioners.js";
 
