@@ -12,7 +12,7 @@ const sharedCheck = {
 const missingPeers = {
   fault: /^an error of landform's own \(.*Value of a later member is not available\)$/,
   reason:
-    "A sibling lists all its peers, and its damaged member goes before some of them exist. The error names a cure.",
+    "A sibling lists all its peers, and its damaged member is repaired before new members join, so some peers do not exist yet. The graph orders whole blocks, so the plan cannot tell that sibling from one that needs only its own node.",
 };
 
 const sharedCheckAfterLoss = {
@@ -28,7 +28,8 @@ export const knownFaults = {
     {
       cases: [6],
       fault: /^an error of landform's own \(Objects have old values of other members\)$/,
-      reason: "The members have the ID of a seed that is a later member, so they need a second apply.",
+      reason:
+        "The members have the ID of a seed that is itself a member. Damaged and new members go before the sound seed, and the rest go by address, so they get its old ID and need a second apply.",
     },
   ],
   2: [
@@ -43,15 +44,10 @@ export const knownFaults = {
         "The apply repairs the member, which then dies unseen. The oracle takes that death for the reported fault.",
     },
     {
-      cases: [9210],
-      fault: beforeSick,
-      reason:
-        "The only check is the cluster's. After a kill in a wave of two, the retry finishes the sick member, and the sound one stays unfinished. The revert starts with that one.",
-    },
-    {
       cases: [9220],
       fault: /^a needless refusal \(Cannot roll out fleet_node\.\*\)$/,
-      reason: "The `-target` that an error advises also selects the seed, but not the check, so the plan is refused.",
+      reason:
+        "The advised `-target` also selects the sound seed, on which the sick member depends. That makes two waves without a check, so the plan is refused. Accepting it would take the seed down beside sick members.",
     },
     {
       cases: [9293],

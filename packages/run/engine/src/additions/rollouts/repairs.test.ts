@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { counted, rolloutRule, TestFleet } from "../../testing/fleet-fixture.js";
+import { counted, recordKinds, rolloutRule, TestFleet } from "../../testing/fleet-fixture.js";
 
 const checks = `data "test_data" "h" {\n count = length(test_object.n)\n name = "h\${count.index}"\n depends_on = [test_object.n]\n}\n`;
 const cluster = `data "test_data" "cluster" {\n name = "cluster"\n depends_on = [test_object.n]\n}\n`;
@@ -117,6 +117,31 @@ describe("a member of a killed wave", () => {
     await killInFirstWave(fleet, "read cluster");
     await fleet.roll("2", retry);
     expect(changesIn(await fleet.roll("1", { failing: ["read cluster"] }))).toBe(revert);
+  });
+
+  describe("of two, which has ended its change", () => {
+    const stopsAtCheck = { failing: ["read cluster"] };
+    const killBesideDeletion = async (check) => {
+      const main = counted("n", "fixed = var.v", "4") + check;
+      const fleet = await TestFleet.create(main, rolloutRule("test_object.n", 2, check ? ["data.*"] : []));
+      await killInFirstWave(fleet, "destroy n1");
+      return fleet;
+    };
+
+    it("waits for the fleet's check once the retry has finished the other", async () => {
+      const fleet = await killBesideDeletion(cluster);
+      expect(changesIn(await fleet.roll("2", stopsAtCheck))).toBe("| destroy n1, create n1");
+      expect((await fleet.roll("1", stopsAtCheck)).log).toBe("read cluster");
+    });
+
+    it.each([
+      { when: "the other fails again", check: cluster, retry: { failing: ["destroy n1"] } },
+      { when: "the fleet has no check", check: "", retry: { failing: ["destroy n2", "destroy n3"] } },
+    ])("stays unfinished if $when", async ({ check, retry }) => {
+      const fleet = await killBesideDeletion(check);
+      await fleet.roll("2", retry);
+      expect(recordKinds(fleet.state)["n[0]"]).toBe("begun");
+    });
   });
 
   it("must pass its check before another goes down, if it was rebuilt", async () => {

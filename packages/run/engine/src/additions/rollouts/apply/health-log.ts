@@ -14,7 +14,13 @@ import type { Findings } from "../../../resource/findings.js";
 import type { ApplyRun } from "../../../walk/apply/apply-run.js";
 import type { Executor } from "../../../walk/apply/apply-vertex.js";
 import { type ChangeStep, isChange } from "../../../walk/apply/change-tally.js";
-import { type AssessedFleet, type AssessedMember, isDisturbed, isServing } from "../members/assess-fleets.js";
+import {
+  type AssessedFleet,
+  type AssessedMember,
+  isDisturbed,
+  isInterrupted,
+  isServing,
+} from "../members/assess-fleets.js";
 import { describeFailedUpdate } from "../members/failed-updates.js";
 import { disturbsObject, type Part, pendingReads } from "../members/fleets.js";
 import { isComplete, partlySelected } from "../members/left-out.js";
@@ -172,9 +178,25 @@ export class HealthLog {
     this.#keepOnly(change, ({ kind }) => kind === "begun");
     const open = this.#open.get(member);
     open?.delete(step);
-    if (open?.size === 0) this.#clear(member);
+    if (open?.size === 0) this.#finish(member);
     if (!isBeingBuilt(member) || change.change.action === "read") return;
     for (const { change: read } of open ?? []) if (read.change.action === "read") this.#add(read, { kind: "unread" });
+  }
+
+  /**
+   * End the records of a member whose steps have all succeeded.
+   *
+   * If it was part of a killed wave, that wave's members with no steps left end too, as they would have without the
+   * kill. Otherwise they would be the only suspects if the cluster-wide check fails for `member`, and the next apply
+   * would take them down without reading it.
+   */
+  #finish(member: AssessedMember): void {
+    this.#clear(member);
+    if (!isInterrupted(member) || !isComplete(this.#plan)) return;
+    const checked = this.#fleets.find(({ members, checks }) => checks.length > 0 && members.includes(member));
+    for (const other of checked?.members ?? [])
+      if (isInterrupted(other) && other.health.kind !== "damaged" && hasNoSteps(other))
+        for (const { change } of other.parts) this.#keepOnly(change, ({ kind }) => kind !== "begun");
   }
 
   /**
@@ -215,6 +237,10 @@ export class HealthLog {
 /** Whether the member is out of service until the apply has created its missing objects. */
 function isBeingBuilt(member: AssessedMember): boolean {
   return member.work === "builds" && !isServing(member);
+}
+
+function hasNoSteps(member: AssessedMember): boolean {
+  return member.work === "nothing" && pendingReads(member).length === 0;
 }
 
 function nameOf({ address }: ResourceInstanceChange): string {
