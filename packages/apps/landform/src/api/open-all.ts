@@ -39,6 +39,7 @@ import {
   declaredOptions,
   type LockAction,
   openPolicies,
+  outputsAfter,
   outputsOf,
   type PlanningOptions,
   type Policies,
@@ -122,9 +123,10 @@ export class LandformRoots {
 
   /** The stored outputs of each selected root. */
   outputs(options: SelectSettings = {}): Promise<RootsOutcome["outputs"]> {
-    return this.#call(options, selectKeys, async (call, run) =>
-      plainOutputs([...((await outputsOfRoots(await this.#setFor(call, "output"), options, run)) ?? [])]),
-    );
+    return this.#call(options, selectKeys, async (call, run) => {
+      const outputs = await outputsOfRoots(await this.#setFor(call, "output"), options, run, { findsCopies: true });
+      return plainOutputs([...(outputs ?? [])]);
+    });
   }
 
   /** Who holds the lock of each selected root. It never tries to take one. */
@@ -323,11 +325,15 @@ export class LandformRoots {
     call.check([]);
     if (status === "refused") call.fail("Plan not approved", "A reviewer declined the plan, so nothing was changed.");
     const complete = roots.filter((root) => root.status === "applied");
-    return {
-      outputs: plainOutputs(complete.map(({ name, state }) => [name, state?.outputs])),
-      waiting: remaining,
-      warnings: call.warnings,
-    };
+    const contents = new Map(plan.roots.map(({ name, content }) => [name, content]));
+    const outputs = complete.map(async ({ name, state }) => {
+      const content = contents.get(name);
+      return [
+        name,
+        state && content ? await outputsAfter(content.plan, state, content.project) : state?.outputs,
+      ] as const;
+    });
+    return { outputs: plainOutputs(await Promise.all(outputs)), waiting: remaining, warnings: call.warnings };
   }
 
   #call<T>(

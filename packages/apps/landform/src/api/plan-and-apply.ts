@@ -294,13 +294,14 @@ async function outcomeOf(call: Call, result: RunResult): Promise<ApplyOutcome> {
     call.fail("Plan not approved", `A reviewer declined the plan, so ${effect}.`);
   }
   call.printDiagnostics();
-  call.print?.(await resultText(result, call.secrets));
+  const outputs = await outputsAfter(result.plan, result.state, result.project);
+  call.print?.(resultText(result, outputs, call.secrets));
   if (call.jsonLog) for (const line of maskedResultLines(result, call.secrets)) call.jsonLog.line(line);
   // The caller may start the next round by itself, so this line gives no advice.
   showLine(call, deferredLine(result.plan, "plan"));
   const { added, changed, destroyed, imported, forgotten } = result.counts;
   const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
-  return { outputs: outputsOf(result.state), summary, waiting: deferredBlocks(result.plan), warnings: call.warnings };
+  return { outputs: outputsOf({ outputs }), summary, waiting: deferredBlocks(result.plan), warnings: call.warnings };
 }
 
 function showLine(call: Call, line: LogLine | undefined): void {
@@ -309,11 +310,11 @@ function showLine(call: Call, line: LogLine | undefined): void {
   call.jsonLog?.line(line);
 }
 
-async function resultText({ project, plan, counts, state }: AppliedRun, secrets: readonly string[]): Promise<string> {
+function resultText({ plan, counts }: AppliedRun, stored: State["outputs"], secrets: readonly string[]): string {
   const isDestroy = plan.mode === "destroy";
   const result = `\n${resultLine(counts, isDestroy, !plan.metadata.isRound)}\n`;
-  if (isDestroy || state.outputs.size === 0) return result;
-  const outputs = concealSecretOutputs(await outputsAfter(plan, state, project), secrets);
+  if (isDestroy || stored.size === 0) return result;
+  const outputs = concealSecretOutputs(stored, secrets);
   const note = hidingNote(secretLabelsInOutputs(outputs));
   const lines = outputLines(outputs, { showSensitive: false });
   return `${result}\nOutputs:\n\n${lines}${note === undefined ? "" : `\n${escapeLine(note)}\n`}`;

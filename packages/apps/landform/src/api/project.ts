@@ -3,14 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { Adoption } from "@landform/edits/adopt";
 import type { AvailableUpgrade } from "@landform/edits/releases";
 import type { Upgrade } from "@landform/edits/upgrade";
-import {
-  importTargetProblem,
-  outputsOf,
-  type PlainObject,
-  runImport,
-  validateProject,
-  withRecordedMarks,
-} from "@landform/project";
+import { importTargetProblem, type PlainObject, runImport, validateProject } from "@landform/project";
 import { type AdoptSettings, adopt, adoptKeys } from "./adopt.js";
 import { type DriftOutcome, type DriftSettings, driftKeys, projectDrift } from "./drift.js";
 import {
@@ -38,6 +31,7 @@ import { checkMayWrite } from "./read-only.js";
 import { runTests, type TestRunOutcome, type TestSettings } from "./run-tests.js";
 import type { Runner } from "./runner.js";
 import { ProjectState, parsed, readState } from "./state.js";
+import { storedOutputs } from "./stored-values.js";
 import { type UpgradeSettings, upgradeProject } from "./upgrade.js";
 import { ProjectWorkspaces } from "./workspaces.js";
 
@@ -184,9 +178,7 @@ export class LandformProject {
 
   /** The root module's outputs in the stored state. */
   outputs(options: CallOptions = {}): Promise<PlainObject> {
-    return readState(this.#runner, options, async ({ manager }, project) =>
-      outputsOf(withRecordedMarks(manager.state, project)),
-    );
+    return readState(this.#runner, options, ({ manager }, project) => storedOutputs(manager.state, project));
   }
 
   /** The modules and providers that have newer releases, as `landform upgrade` lists them. It needs no initialization. */

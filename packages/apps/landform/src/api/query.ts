@@ -8,7 +8,7 @@ import type { Call } from "./call.js";
 import type { EvaluateOptions } from "./options.js";
 import { runOptions, undeclaredVariables } from "./plan-and-apply.js";
 import type { Runner } from "./runner.js";
-import { plainAttributes } from "./state.js";
+import { plainAttributes } from "./stored-values.js";
 
 /** The options of `project.query`. */
 export interface QuerySettings extends EvaluateOptions {

@@ -270,7 +270,7 @@ function hasProvisioners({ module, children }: ModuleNode): boolean {
 }
 
 /** A root that reads other states conceals their sensitive outputs, as it does on the command line. */
-async function followingSecrets(project: Project): Promise<Project> {
+export async function followingSecrets(project: Project): Promise<Project> {
   if (project.otherStates !== undefined || !mayReceiveSecrets(project)) return project;
   const { withCrossRootSecretsMasked } = await import("@landform/multi-root/other-states");
   return withCrossRootSecretsMasked(project, []);

@@ -8,14 +8,6 @@ import {
 } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import {
-  isJsonArray,
-  isJsonObject,
-  type Json,
-  type ModuleValues,
-  type ResourceValues,
-  stateDocument,
-} from "@landform/json-output";
-import {
   actOnLockOf,
   adoptPending,
   discardAddresses,
@@ -24,12 +16,10 @@ import {
   findLocking,
   findPending,
   freezeReasonProblems,
-  instancesIn,
   type LockAction,
   listCopies,
   moveObjects,
   type PendingRecovery,
-  type PlainObject,
   type Project,
   parseRemoval,
   pullState,
@@ -37,7 +27,6 @@ import {
   readPushedState,
   removeInstances,
   replaceProvider,
-  SchemaCatalog,
   type StateCopy,
   type StateEdit,
   type StateLock,
@@ -45,23 +34,12 @@ import {
   type StateSession,
   setStatus,
   taintProblems,
-  withSecrets,
 } from "@landform/project";
 import { describeLock, type State, type StateDifference, type StoredObject } from "@landform/state";
 import type { Call } from "./call.js";
 import { type CallOptions, callKeys } from "./options.js";
-import type { Runner } from "./runner.js";
-
-/** The current object of a resource instance. */
-export interface StateResource {
-  readonly address: string;
-  readonly mode: "managed" | "data";
-  readonly type: string;
-  readonly provider: string;
-  readonly isTainted: boolean;
-  /** An attribute with a sensitive part is hidden as a whole, like a sensitive output. */
-  readonly values: PlainObject;
-}
+import { followingSecrets, type Runner } from "./runner.js";
+import { type StateResource, storedAddresses, storedResources } from "./stored-values.js";
 
 /** The options of `state recover -restore`. */
 interface RestoreOptions extends CallOptions {
@@ -88,20 +66,14 @@ export class ProjectState {
 
   /** The addresses of all resource instances, in order. */
   list(options: CallOptions = {}): Promise<readonly string[]> {
-    return readState(this.#runner, options, async ({ manager }) =>
-      instancesIn(manager.state).map((address) => formatAbsResourceInstance(address)),
-    );
+    return readState(this.#runner, options, async ({ manager }, project) => storedAddresses(manager.state, project));
   }
 
   /** All resource instances with their attributes. Needs their providers, whose schemas say what is sensitive. */
   resources(options: CallOptions = {}): Promise<readonly StateResource[]> {
-    return readState(this.#runner, options, async ({ manager: { state } }, project, call) => {
-      const providers = [...state.resources.values()].map(({ provider }) => provider.provider);
-      const schemas = await SchemaCatalog.load(project, providers);
-      call.check(schemas.problems);
-      const { values } = call.take(stateDocument(state, schemas, project.dialect));
-      return values === undefined ? [] : currentObjects(values.root_module).map(stateResource);
-    });
+    return readState(this.#runner, options, ({ manager }, project, call) =>
+      storedResources(manager.state, project, call),
+    );
   }
 
   /** The state file as decrypted text, with sensitive values; undefined if there is none. */
@@ -300,7 +272,7 @@ type UseState<T> = (session: StateSession, project: Project, call: Call) => Prom
 /** Call `use` with the stored state, without a lock and without waiting for other operations. */
 export function readState<T>(runner: Runner, options: CallOptions, use: UseState<T>): Promise<T> {
   return runner.call(options, callKeys, async (call) => {
-    const project = await runner.loadForState(call, "read");
+    const project = await followingSecrets(await runner.loadForState(call, "read"));
     return runner.withState(call, project, "read", (session) => use(session, project, call));
   });
 }
@@ -323,32 +295,4 @@ function providerAt(source: string, { dialect }: Pick<Project, "dialect">, call:
   call.checkString("A provider's source address", source);
   const provider = parseProviderSource(source, dialect.registryHost);
   return isProviderSourceError(provider) ? call.fail(provider.summary, provider.detail) : provider;
-}
-
-function currentObjects({ resources = [], child_modules = [] }: ModuleValues): readonly ResourceValues[] {
-  return [
-    ...resources.filter(({ deposed_key }) => deposed_key === undefined),
-    ...child_modules.flatMap(currentObjects),
-  ];
-}
-
-function stateResource(object: ResourceValues): StateResource {
-  const { address, mode, type, provider_name, tainted = false, values = {}, sensitive_values: marks } = object;
-  return { address, mode, type, provider: provider_name, isTainted: tainted, values: plainAttributes(values, marks) };
-}
-
-/** An object's attributes. Those that have `true` anywhere in `marks` are hidden. */
-export function plainAttributes(values: Readonly<Record<string, Json>>, marks: Json | undefined): PlainObject {
-  return withSecrets(
-    Object.entries(values).map(([name, json]) => ({
-      name,
-      json,
-      isSensitive: hasTrue(isJsonObject(marks) ? marks[name] : marks),
-    })),
-  );
-}
-
-function hasTrue(json: Json | undefined): boolean {
-  if (isJsonArray(json)) return json.some(hasTrue);
-  return isJsonObject(json) ? Object.values(json).some(hasTrue) : json === true;
 }
