@@ -1,6 +1,6 @@
 // @module-tag long
 import type { ChildProcess } from "node:child_process";
-import { existsSync, symlinkSync } from "node:fs";
+import { existsSync, rmSync, symlinkSync } from "node:fs";
 import process from "node:process";
 import { memoryBackend, open } from "landform";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -56,6 +56,49 @@ const redactedPlan = (change: object) =>
       { address: "a_b.c", mode: "managed", type: "a_b", name: "c", change: { after: { id: "x" }, ...change } },
     ],
   });
+
+describe("a remote run that takes the output of another root", () => {
+  const output = (name, isSensitive) =>
+    `output "${name}" {\n  value = "${name}-4711"\n  sensitive = ${isSensitive}\n}\n`;
+  const layouts = {
+    "an input block": (name) => ({
+      "landform.roots.hcl": `root "app" {\n  input "p" {\n    root = "db"\n    output = "${name}"\n  }\n}\n`,
+    }),
+    "a dependency": (name) => ({
+      "db/terragrunt.hcl": "",
+      "app/terragrunt.hcl": `dependency "db" { config_path = "../db" }\ninputs = { p = dependency.db.outputs.${name} }\n`,
+    }),
+  };
+
+  it.each([
+    ["an input block", "secret", 'variable "p" {}', 1],
+    ["an input block", "secret", 'variable "p" { sensitive = true }', 0],
+    ["an input block", "plain", 'variable "p" {}', 0],
+    ["a dependency", "secret", 'variable "p" {}', 1],
+    ["a dependency", "plain", 'variable "p" {}', 0],
+  ])("through %s: a %s value for %s", async (layout, name, variable, code) => {
+    const { runs, here, env } = await initialized();
+    here.write({
+      ...layouts[layout](name),
+      "db/main.tf": output("secret", true) + output("plain", false),
+      "app/main.tf": `${here.read("backend.tf")}${variable}\n`,
+    });
+    for (const file of ["backend.tf", "main.tf"]) rmSync(file);
+    const runIn = async (root, command, wantedCode = 0) => {
+      process.chdir(here.directory);
+      const line = `landform ${layout === "a dependency" ? "-chdir" : "-root"}=${root} ${command}`;
+      const { stdout, stderr, ...result } = await runInProcess(line.split(" "), env);
+      expect(result.code, stdout + stderr).toBe(wantedCode);
+      return stdout + stderr;
+    };
+    await runIn("db", "apply -auto-approve");
+    await runIn("app", "init");
+    const printed = await runIn("app", "plan", code);
+    expect(printed.includes("Sensitive input for a variable that is not sensitive")).toBe(code === 1);
+    expect(printed).not.toContain("secret-4711");
+    expect(JSON.stringify(runs.calls).includes(`${name}-4711`)).toBe(code === 0);
+  });
+});
 
 describe("a remote run", () => {
   it.each(["apply -auto-approve", "apply saved"])("deletes this machine's expired copies in %s", async (command) => {

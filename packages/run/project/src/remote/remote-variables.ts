@@ -48,13 +48,17 @@ export async function runVariables(
 }
 
 /** A value reaches the server without its marks, so only the declaration can keep it out of the server's plan. */
-function reportUnmarkedSecrets({ root, sensitiveInputs }: Project, diags: DiagnosticSink): void {
+function reportUnmarkedSecrets({ root, sensitiveInputs, otherStates }: Project, diags: DiagnosticSink): void {
+  const received = otherStates?.secrets();
   for (const { name, sensitive, ephemeral, range } of root.module.variables.values()) {
-    if (sensitive || ephemeral || !sensitiveInputs?.has(name)) continue;
+    if (sensitive || ephemeral || !(sensitiveInputs?.has(name) || received?.variables.has(name))) continue;
+    const cause = sensitiveInputs?.has(name)
+      ? `landform.roots.hcl gives var.${name} a sensitive value`
+      : `var.${name} gets a secret from outside this root`;
     diags.add({
       severity: "error",
       summary: "Sensitive input for a variable that is not sensitive",
-      detail: `landform.roots.hcl gives var.${name} a sensitive value, which the plan of a remote run would show. Add sensitive = true to the variable.`,
+      detail: `${cause}, which the plan of a remote run would show. Add sensitive = true to the variable.`,
       subject: range,
     });
   }
