@@ -14,6 +14,16 @@ it("follows the links below a directory of assets, and refuses a cycle", async (
   expect((await names()).report).toContain("Remove the link");
 });
 
+it("lists no .env or .git below a directory of assets, unless the program names it", async () => {
+  const left = [".env", ".env.local", ".git/config", "a/.env.production", "a/.git", "b/.env/c"];
+  const kept = [".envrc", ".github/a", ".gitignore", ".htaccess", ".well-known/a", "a.env", "a/.environment", "a/env"];
+  const directory = folderWith(Object.fromEntries([...left, ...kept].map((name) => [`site/${name}`, ""])));
+  const lists = '[assets("site"), [asset("site/.env")], assets("site/.git")].map((all) => all.map(({ name }) => name))';
+  expect(await inLandform(directory, 'import { asset, assets } from "landform/config";', lists)).toEqual({
+    value: [kept, [".env"], ["config"]],
+  });
+});
+
 const page = `import { asset, resource } from "landform/config"; const page = asset("a \${b}.txt");
   resource("terraform_data", "page", { input: page.path, triggers_replace: page.md5 });`;
 

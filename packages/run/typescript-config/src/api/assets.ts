@@ -41,7 +41,10 @@ export function asset(file: string | URL, ...extra: never[]): Asset {
   return assetOf(found, path.basename(found));
 }
 
-/** Every file below a directory, sorted by name. The directory is relative to the file that calls this. */
+/**
+ * The files below a directory, sorted by name, without `.env`, `.env.*` and `.git`. The directory is relative to the file
+ * that calls this.
+ */
 export function assets(directory: string | URL, ...extra: never[]): readonly Asset[] {
   checkArity("assets", extra);
   const base = locate(directory);
@@ -49,6 +52,9 @@ export function assets(directory: string | URL, ...extra: never[]): readonly Ass
     .sort()
     .map((name) => assetOf(path.join(base, name), name));
 }
+
+/** Files and directories that hold secrets. Other hidden ones, such as `.well-known`, are often meant to be published. */
+const privateName = /^\.(?:env(?:\.|$)|git$)/;
 
 /** Relative, with forward slashes. Links are followed. `above` has the real paths of the directories that have led here. */
 function filesBelow(directory: string, above: readonly string[]): string[] {
@@ -59,6 +65,7 @@ function filesBelow(directory: string, above: readonly string[]): string[] {
       `${directory} is a link to a directory that contains it, so its files have no end. Remove the link.`,
     );
   return reading(directory, () => readdirSync(directory)).flatMap((name) => {
+    if (privateName.test(name)) return [];
     const file = path.join(directory, name);
     const stats = reading(file, () => statSync(file));
     if (stats.isDirectory()) return filesBelow(file, [...above, real]).map((each) => `${name}/${each}`);
