@@ -58,7 +58,7 @@ function reportUnmarkedSecrets({ root, sensitiveInputs, otherStates }: Project, 
     diags.add({
       severity: "error",
       summary: "Sensitive input for a variable that is not sensitive",
-      detail: `${cause}, which the plan of a remote run would show. Add sensitive = true to the variable.`,
+      detail: `${cause}, which the plan of a remote run would show. Add sensitive = true to the variable, or wrap a value that is no secret in nonsensitive().`,
       subject: range,
     });
   }
