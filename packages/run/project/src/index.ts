@@ -87,7 +87,7 @@ export { similarInstance } from "./operations/similar-instance.js";
 export { editProblems, type StateAccess, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
 export { deleteEmptyState, deleteWorkspace } from "./operations/workspaces.js";
 export type { OtherStates, StateReads } from "./other-states.js";
-export { type MarkedPlan, mayReceiveSecrets, withRecordedMarks } from "./other-states.js";
+export { hasCurrentRecord, type MarkedPlan, mayReceiveSecrets, withRecordedMarks } from "./other-states.js";
 export {
   encodeVariables,
   isPlainObject,

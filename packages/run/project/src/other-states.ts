@@ -100,6 +100,11 @@ export function withRecordedMarks(state: State, project: MarkedProject): State {
   return marksOf(project)?.conceal(state) ?? state;
 }
 
+/** Whether a record says where the last apply has put secrets, and their copies, in the stored state. */
+export function hasCurrentRecord(project: MarkedProject): boolean {
+  return marksOf(project)?.hasCurrentRecord === true;
+}
+
 /** Where the code has been marked since the last apply. Undefined unless the stored state has a complete record. */
 export function markedSinceRecord(
   project: MarkedProject & { readonly root: ModuleNode },

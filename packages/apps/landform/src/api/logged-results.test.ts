@@ -2,7 +2,8 @@
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { inspect } from "node:util";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { SchemaCatalog } from "@landform/project";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
 import { temporaryDirectory } from "../../../../../tests/support/directories.mjs";
 import { open, openAll } from "../index.js";
@@ -115,4 +116,12 @@ it("logs no instance key that comes from a secret", async () => {
   const repeated = 'resource "terraform_data" "a" { for_each = toset([upper(var.key)]) }';
   const { project } = await applied({ ...fromRootsFile, "app/main.tf": variable + repeated });
   expectHidden({ resources: await project.state.resources(), list: await project.state.list() });
+});
+
+it("reads outputs without the providers' schemas if the state has a record of marks", async () => {
+  const { roots, project } = await applied(fromRootsFile);
+  const load = vi.spyOn(SchemaCatalog, "load");
+  onTestFinished(() => load.mockRestore());
+  expectHidden({ outputs: await project.outputs(), allOutputs: await roots.outputs() });
+  expect(load).not.toHaveBeenCalled();
 });

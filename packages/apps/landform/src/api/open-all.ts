@@ -124,7 +124,10 @@ export class LandformRoots {
   /** The stored outputs of each selected root. */
   outputs(options: SelectSettings = {}): Promise<RootsOutcome["outputs"]> {
     return this.#call(options, selectKeys, async (call, run) => {
-      const outputs = await outputsOfRoots(await this.#setFor(call, "output"), options, run, { findsCopies: true });
+      const outputs = await outputsOfRoots(await this.#setFor(call, "output"), options, run, {
+        findsCopies: true,
+        trustsRecord: true,
+      });
       return plainOutputs([...(outputs ?? [])]);
     });
   }

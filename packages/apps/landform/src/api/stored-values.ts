@@ -13,6 +13,7 @@ import {
 import {
   concealedOutputs,
   concealIfRecordIsLost,
+  hasCurrentRecord,
   hideKeys,
   instancesIn,
   outputsOf,
@@ -21,6 +22,7 @@ import {
   SchemaCatalog,
   schemasForCopies,
   shownState,
+  withRecordedMarks,
   withSecrets,
 } from "@landform/project";
 import type { State } from "@landform/state";
@@ -37,7 +39,9 @@ export interface StateResource {
   readonly values: PlainObject;
 }
 
+/** Programs read outputs often, so providers start only if no record says what is secret. */
 export async function storedOutputs(state: State, project: Project): Promise<PlainObject> {
+  if (hasCurrentRecord(project)) return outputsOf(withRecordedMarks(state, project));
   const outputs = concealedOutputs(state, project, await schemasForCopies(project, state));
   return outputsOf({ outputs: concealIfRecordIsLost(outputs, project) });
 }

@@ -5,6 +5,7 @@ import {
   concealedOutputs,
   concealIfRecordIsLost,
   findReceivedSecrets,
+  hasCurrentRecord,
   openProject,
   StateSession,
   schemasForCopies,
@@ -84,13 +85,13 @@ async function loadWithoutInit(
 /**
  * Read a root's stored outputs, without a lock and without creating its workspace. An output is concealed if it derives from a secret in `links`, or if
  * the stored marks say so. `findsCopies` also loads schemas, to conceal copies of secrets. In read-only mode, it reads
- * the states that this one reads as well.
+ * the states that this one reads as well. With `trustsRecord`, a current record of marks takes the place of the schemas.
  */
 export async function readOutputs(
   { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
   links: readonly RootLink[] = [],
-  { findsCopies = false } = {},
+  { findsCopies = false, trustsRecord = false } = {},
 ): Promise<StoredOutputs> {
   const linked = withCrossRootSecretsMasked(project, [...links]);
   const reader = withoutCreatingWorkspace(linked);
@@ -103,7 +104,8 @@ export async function readOutputs(
   const readsOthers = findsCopies && isReadOnlyMode(project.env);
   if (readsOthers) await findReceivedSecrets(linked, state);
   else if (links.some(({ isUnread }) => isUnread)) await assumeReceivedSecrets(linked, state, "linked");
-  const schemas = findsCopies ? await schemasForCopies(linked, state) : undefined;
+  const needsSchemas = findsCopies && !(trustsRecord && hasCurrentRecord(linked));
+  const schemas = needsSchemas ? await schemasForCopies(linked, state) : undefined;
   const outputs = hasErrors(found) ? undefined : concealedOutputs(state, linked, schemas);
   const value = outputs && findsCopies ? concealIfRecordIsLost(outputs, linked) : outputs;
   const all = [...found, ...(await session.close())];

@@ -125,12 +125,12 @@ export function validateRoots(set: RootSet, selection: RootSelection, run: Roots
   );
 }
 
-/** `findsCopies` conceals the outputs that copy a secret, which read-only mode always does. */
+/** `findsCopies` conceals the outputs that copy a secret, which read-only mode always does. `readOutputs` describes `trustsRecord`. */
 export function outputsOfRoots(
   set: RootSet,
   selection: RootSelection,
   run: RootsRun,
-  { findsCopies = false } = {},
+  { findsCopies = false, trustsRecord = false } = {},
 ): Promise<ByRoot<Outputs>> {
   return runInSelectedRoots(
     set,
@@ -143,7 +143,7 @@ export function outputsOfRoots(
       if (rootErrors.length > 0) return { value: undefined, diagnostics: rootErrors, sources };
       const backend = await backendOfRoot(project, backendConfig);
       if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics, sources };
-      const search = { findsCopies: findsCopies || isReadOnlyMode(project.env) };
+      const search = { findsCopies: findsCopies || isReadOnlyMode(project.env), trustsRecord };
       return { ...(await readOutputs({ name, project }, run, unit?.links, search)), sources };
     }),
   );
