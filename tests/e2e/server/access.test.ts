@@ -114,7 +114,7 @@ it("the audit log has words for every route that changes something", () => {
 });
 
 describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
   let keys: Keyring;
   let workspace: { id: string; name: string };
   let ids: Record<string, string>;
@@ -210,7 +210,7 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     }
   });
 
-  /** What a request may delete is created for it. */
+  /** What a request may change or delete is created for its route. */
   const fresh = {
     set: () => create("/organizations/default/varsets", { name: `s${++created}` }),
     variable: (_, { set }) =>
@@ -270,8 +270,8 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     const values = { ...ids, route, organization: "default", workspace: name };
     for (const [parameter, make] of Object.entries(fresh))
       if (new RegExp(`:${parameter}\\b`).test(route)) {
-        const isUsedUp = method === "DELETE" || ["user", "token"].includes(parameter);
-        made[parameter] = (isUsedUp ? undefined : made[parameter]) ?? (await make(holder, values));
+        const isHolders = ["user", "token"].includes(parameter);
+        made[parameter] = (isHolders ? undefined : made[parameter]) ?? (await make(holder, values));
         values[parameter] = made[parameter];
       }
     const target = route.replace("/:ticket", "").replace(/:(\w+)/g, (_, parameter) => values[parameter]);
@@ -322,10 +322,12 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
   });
 
   it.each(rows)("$method $route needs $role for $scope", async (row) => {
-    const [got, want, made] = [{}, {}, {}];
+    const [got, want] = [{}, {}];
+    let made = {};
     for (const holder of holders.filter((each) => isTriedBy(nameOf(each), row))) {
       got[nameOf(holder)] = await attempt(row, holder, made);
       want[nameOf(holder)] = expected(row, holder);
+      if (row.method === "DELETE" && got[nameOf(holder)] === "admitted") made = {};
     }
     expect(got).toEqual(want);
   });

@@ -1,20 +1,21 @@
 // @module-tag long
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { fleet, rollingSteps, rolloutRule, stepsIn } from "../../support/rolling-fleet.js";
 import { useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
+import { storeApplied } from "./store-state.js";
 
 describe.skipIf(!havePostgres)(`rollouts on the server (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
 
   for (const [name, program, isInstalled] of [
-    ["landform", landform, true],
+    ["landform", undefined, true],
     ["terraform", "terraform", haveTerraform],
   ] as const)
     it.skipIf(!isInstalled).concurrent(`${name} shows the waves (needs ${name})`, async ({ onTestFinished }) => {
       const workspace = await server.workspace();
-      await server.apply(workspace, fleet("1"));
+      await storeApplied(server, workspace, sandbox({ "main.tf": fleet("1") }, onTestFinished));
       const cloud = `terraform {\n cloud {\n workspaces { name = "${workspace.name}" }\n }\n}\n`;
       const box = sandbox({ "main.tf": cloud + fleet("2"), "landform.hcl": rolloutRule }, onTestFinished);
       const run = async (...words: string[]) => {
@@ -38,34 +39,42 @@ describe.skipIf(!havePostgres)(`rollouts on the server (${withoutPostgres})`, ()
       ]);
     });
 
-  it.concurrent.each([
-    { members: 220, changed: 9 },
-    { members: 700, changed: 450 },
-    { members: 2300, changed: 2100 },
-  ])("lists the $changed changed members of $members first after a stop", async ({ members, changed }) => {
-    const workspace = await server.workspace();
-    const run = await server.apply(workspace, 'resource "terraform_data" "a" {}');
-    // The last members have changed, so the order of addresses does not list them first.
-    const untouched = members - changed;
-    server.sql(`UPDATE runs SET status = 'canceled' WHERE id = '${run}';
+  describe("the page of a run", () => {
+    let workspace: { id: string; name: string };
+    let run: string;
+
+    beforeAll(async () => {
+      workspace = await server.workspace();
+      run = await server.apply(workspace, 'resource "terraform_data" "a" {}');
+    });
+
+    it.each([
+      { members: 220, changed: 9 },
+      { members: 700, changed: 450 },
+      { members: 2300, changed: 2100 },
+    ])("lists the $changed changed members of $members first after a stop", async ({ members, changed }) => {
+      // The last members have changed, so the order of addresses does not list them first.
+      const untouched = members - changed;
+      server.sql(`UPDATE runs SET status = 'canceled' WHERE id = '${run}';
       DELETE FROM run_progress WHERE run_id = '${run}';
       INSERT INTO run_progress (run_id, digest, address, action, state, done_steps, elapsed_ms)
       SELECT '${run}', i, 'a.node[' || i || ']', 'delete-then-create', CASE WHEN i < ${untouched} THEN 'waiting' ELSE 'done' END,
         CASE WHEN i < ${untouched} THEN 0 ELSE 2 END, 0 FROM generate_series(0, ${members - 1}) i`);
-    const headers = { Cookie: await server.signIn(server.token) };
-    const open = async (path: string) => (await server.send("GET", path, { headers })).text;
-    const rowsOf = (page: string) =>
-      [...page.matchAll(/<code>a\.node\[(\d+)\].*?class="badge \w+">([^<]+)/g)].map(([, i, text]) => `${i} ${text}`);
-    const want = [
-      ...Array.from({ length: changed }, (_, i) => `${untouched + i} Replaced`),
-      ...Array.from({ length: untouched }, (_, i) => `${i} Not applied`),
-    ];
+      const headers = { Cookie: await server.signIn(server.token) };
+      const open = async (path: string) => (await server.send("GET", path, { headers })).text;
+      const rowsOf = (page: string) =>
+        [...page.matchAll(/<code>a\.node\[(\d+)\].*?class="badge \w+">([^<]+)/g)].map(([, i, text]) => `${i} ${text}`);
+      const want = [
+        ...Array.from({ length: changed }, (_, i) => `${untouched + i} Replaced`),
+        ...Array.from({ length: untouched }, (_, i) => `${i} Not applied`),
+      ];
 
-    const runPage = await open(`/app/default/${workspace.name}/runs/${run}`);
-    expect(rowsOf(runPage)).toEqual(want.slice(0, 200));
-    const path = /href="([^"]+)">Show all/.exec(runPage)[1];
-    const first = await open(path);
-    const next = /href="([^"]+)">Next/.exec(first)?.[1];
-    expect(rowsOf(first + (next ? await open(path + next) : ""))).toEqual(want);
+      const runPage = await open(`/app/default/${workspace.name}/runs/${run}`);
+      expect(rowsOf(runPage)).toEqual(want.slice(0, 200));
+      const path = /href="([^"]+)">Show all/.exec(runPage)[1];
+      const first = await open(path);
+      const next = /href="([^"]+)">Next/.exec(first)?.[1];
+      expect(rowsOf(first + (next ? await open(path + next) : ""))).toEqual(want);
+    });
   });
 });

@@ -1,5 +1,7 @@
 import { hash } from "node:crypto";
+import { expect } from "vitest";
 import { type RunServer, resource } from "../../support/run-server.js";
+import type { Sandbox } from "../../support/sandbox.js";
 
 /** Give a workspace a state without a run. `members` replace those of an empty first state. */
 export async function storeState(server: RunServer, { id }: { id: string }, members = {}): Promise<void> {
@@ -9,4 +11,10 @@ export async function storeState(server: RunServer, { id }: { id: string }, memb
   await server.api("POST", `/workspaces/${id}/actions/lock`);
   await server.api("POST", `/workspaces/${id}/state-versions`, version);
   await server.api("POST", `/workspaces/${id}/actions/unlock`);
+}
+
+/** Give a workspace the state of a local apply in `box`, which costs a fraction of a run. */
+export async function storeApplied(server: RunServer, workspace: { id: string }, box: Sandbox): Promise<void> {
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject({ code: 0 });
+  await storeState(server, workspace, JSON.parse(box.read("terraform.tfstate")));
 }
