@@ -1,25 +1,27 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { beforeAll, describe, expect, it } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
 import { haveBrowser, useBrowser } from "../../support/browser.js";
-import { resource, until, useRunServer } from "../../support/run-server.js";
+import { archiveOf, resource, until, useRunServer } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
+import { seedState } from "./seed-state.js";
 import { Visitor } from "./visitor.js";
 
 const hostile = '</pre><img src=x onerror="document.title=1">';
 
 // The tests are the days of one week, in order. The API only stands in for a command line, and checks results.
 describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs PostgreSQL and Chromium)", () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
   const newTab = useBrowser();
   let admin: Visitor;
   let approver: Visitor;
-  /** Runs have user IDs of their own, and all may write here. */
+  /** Runs write here. */
   let world: string;
 
+  const create = (path: string, attributes, links = {}) => server.api("POST", path, resource(attributes, links));
   const workspace = (name: string) => server.api("GET", `/organizations/default/workspaces/${name}`);
   const network = () => `
     variable "size" {}
@@ -58,11 +60,16 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await approver.submit(button, { Comment: hostile });
   }
 
+  async function signInAgain() {
+    await admin.page.context().clearCookies();
+    await admin.open("default");
+    await admin.submit("Sign in", { Token: server.token });
+  }
+
   beforeAll(async () => {
     admin = new Visitor(await newTab({ ignoreHTTPSErrors: true }), server.url);
     approver = new Visitor(await newTab({ ignoreHTTPSErrors: true, colorScheme: "dark" }), server.url);
     world = mkdtempSync(`${tmpdir()}/landform-world-`);
-    chmodSync(world, 0o777);
     return () => rmSync(world, { recursive: true });
   });
 
@@ -360,7 +367,9 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
 
   it("keeps the lists of runs current, and the notice above them", async () => {
     const own = await server.workspace();
-    await server.apply(own, 'resource "terraform_data" "a" {}');
+    await seedState(server, own, { triggers: { a: "" } });
+    const { attributes: upload } = await server.newConfiguration(own);
+    await server.send("PUT", upload["upload-url"], { body: await archiveOf({ "main.tf": "" }) });
     for (const path of [`default/${own.name}`, `default/@runs?workspace=${own.name}`]) {
       await admin.open(path);
       const attributes = { "is-destroy": true, "auto-apply": false };
@@ -479,7 +488,6 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     let approved: string;
     let waiting: string;
 
-    const create = (path: string, attributes, links = {}) => server.api("POST", path, resource(attributes, links));
     const open = (id: string) => admin.open(`default/shop/runs/${id}`);
 
     /** What *New run* starts. */
@@ -490,9 +498,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     }
 
     beforeAll(async () => {
-      await admin.page.context().clearCookies();
-      await admin.open("default");
-      await admin.submit("Sign in", { Token: server.token });
+      await signInAgain();
       shop = await server.workspace({ name: "shop" });
       size = await create(`/workspaces/${shop.id}/vars`, { key: "size", value: "1", category: "terraform" });
       await create(`/workspaces/${shop.id}/vars`, {
@@ -580,6 +586,76 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       const ofTeam = await pageFor((await create(`/teams/${team.id}/authentication-token`, {})).attributes.token);
       expect(ofTeam).toContain(`/runs/${approved}"`);
       expect(ofTeam).not.toMatch(/id="inputs"|\/states\//);
+    });
+  });
+
+  describe("least access", () => {
+    const newTeam = (name: string) => create("/organizations/default/teams", { name });
+    const tokenOf = async ({ id }) => (await create(`/teams/${id}/authentication-token`, {})).attributes.token;
+    const statusOf = async (token: string, method: string, route: string, body?) =>
+      (await server.send(method, `/api/v2${route}`, { token, body })).status;
+    const ownTokenStatus = async (team) =>
+      statusOf(
+        await tokenOf(team),
+        "POST",
+        `/teams/${team.id}/authentication-tokens`,
+        resource({ description: "own" }),
+      );
+
+    let applied: { id: string; name: string };
+    let run: string;
+
+    beforeAll(async () => {
+      await signInAgain();
+      applied = await server.workspace();
+      run = await server.apply(applied, 'resource "terraform_data" "a" {}');
+    });
+
+    it.each([
+      { name: "plain", fields: {}, before: 403, after: 201 },
+      { name: "ticked", fields: { "Its members": true }, before: 201, after: 403 },
+    ])("lets a $name team create tokens only while that is ticked", async ({ name, fields, before, after }) => {
+      await admin.open("default/@teams");
+      await admin.press("New team");
+      await admin.submit("New team", { Name: name, ...fields });
+      const [team] = await server.api("GET", `/organizations/default/teams?filter[names]=${name}`);
+      await admin.follow(`a:text-is('${name}')`);
+      await admin.submit("Members and rights");
+      expect(await ownTokenStatus(team)).toBe(before);
+      await admin.submit("Members and rights", { "Its members": after === 201 });
+      expect(await ownTokenStatus(team)).toBe(after);
+    });
+
+    it("keeps HCP Terraform's default in the API", async () => {
+      expect(await ownTokenStatus(await newTeam("coded"))).toBe(201);
+    });
+
+    it.each(["workspace", "project"])("lets a team read the runs of a %s, but no state", async (place) => {
+      const [project] = await server.api("GET", "/organizations/default/projects");
+      const name = `${place}-auditors`;
+      const token = await tokenOf(await newTeam(name));
+      const routes = [`/runs/${run}`, `/workspaces/${applied.id}/current-state-version`];
+      const reads = () => Promise.all(routes.map(async (route) => (await statusOf(token, "GET", route)) === 200));
+
+      await admin.open(place === "project" ? `default/@projects/${project.id}` : `default/${applied.name}/access`);
+      await admin.press("Give custom access");
+      await admin.submit("Give custom access", { Team: name });
+      expect(await reads()).toEqual([true, false]);
+
+      await admin.press("Customize");
+      await admin.submit(`Custom access of ${name}`, { States: "read", "Lock and unlock": true });
+      expect(await admin.shown("td > .help")).toMatch(/^Runs: read · States: read · Lock and unlock/);
+      expect(await reads()).toEqual([true, true]);
+    });
+
+    it("takes the right to delete a workspace from a team whose admin access becomes custom", async () => {
+      const [own, team] = [await server.workspace(), await newTeam("former")];
+      await create("/team-workspaces", { access: "admin" }, { team: team.id, workspace: own.id });
+      await admin.open(`default/${own.name}/access`);
+      await admin.press("Customize");
+      await admin.submit("Custom access of former", { States: "none" });
+      expect(await admin.shown("td > .help")).toBe("Runs: apply · Variables: write · Lock and unlock");
+      expect(await statusOf(await tokenOf(team), "DELETE", `/workspaces/${own.id}`)).toBe(403);
     });
   });
 });

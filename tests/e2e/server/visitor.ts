@@ -4,6 +4,9 @@ import { until } from "../../support/run-server.js";
 /** Values by the start of their labels. `true` ticks a box. */
 type Fields = Readonly<Record<string, string | boolean>>;
 
+/** Only a page that follows a log or keeps itself current reloads itself. */
+const mayReload = 'document.readyState === "loading" || document.querySelector("[data-live], [data-log]") !== null';
+
 let screenshots = 0;
 
 /** A person at the server's pages. To see what they saw, set `LANDFORM_SCREENSHOTS` to a directory. */
@@ -24,7 +27,7 @@ export class Visitor {
   async open(path: string): Promise<string> {
     const load = async (): Promise<string> => {
       // A reload that has just begun can also replace the next page after it has loaded. Let that be a blank one.
-      await this.page.goto("about:blank");
+      if (await this.page.evaluate(mayReload)) await this.page.goto("about:blank");
       await this.page.goto(`${this.#url}/app/${path}`);
       return this.page.content();
     };
