@@ -1,7 +1,8 @@
 // Runs each command at a usual size and at ten times that, and compares processor time and memory. Needs Linux and Git.
-// Usage: node tests/bench/growth.mjs [--only CASE,CASE] [--steps REGEX] [--scale FACTOR] [--usual-only] [--runs N] [--cli FILE]
+// Usage: node tests/bench/growth.mjs [--only CASE,CASE] [--steps REGEX] [--scale FACTOR] [--unmeasured] [--runs N] [--cli FILE]
 // The cases are in growth/. --steps skips the steps that do not match, unless others need them.
-// --scale 0 gives the least sizes that the commands need, and --usual-only omits the tenfold size.
+// --scale 0 gives the least sizes that the commands need.
+// --unmeasured only shows that the steps work: it calls this build's commands as functions, and omits the tenfold size.
 // It exits with 1 if a command fails. It exits with 2 if a ratio is above 12, if a view takes over three times as long as its
 // plan, or if a command on one object takes over three times as long as reading the large state.
 import { execFileSync } from "node:child_process";
@@ -10,6 +11,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { callCommand } from "../support/commands.mjs";
 import { measure } from "./fresh-job/measure.mjs";
 import { commandCases } from "./growth/commands.mjs";
 import { viewCases } from "./growth/views.mjs";
@@ -23,7 +25,7 @@ const { values: options } = parseArgs({
     only: { type: "string" },
     steps: { type: "string", default: "" },
     scale: { type: "string", default: "1" },
-    "usual-only": { type: "boolean", default: false },
+    unmeasured: { type: "boolean", default: false },
     runs: { type: "string", default: "1" },
     cli: { type: "string", default: fileURLToPath(new URL("../../bin/landform", import.meta.url)) },
   },
@@ -60,12 +62,18 @@ function createRepository(files) {
   return directory;
 }
 
+async function runCommand(args, directory) {
+  if (!options.unmeasured) return measure(path.resolve(options.cli), args, { cwd: directory, env });
+  const { code, stdout, stderr } = await callCommand(args, directory, env);
+  return { code, output: stdout + stderr };
+}
+
 /** The run with the least processor time. */
 async function measureStep({ run, change = {}, once = false }, directory, size) {
   write(directory, typeof change === "function" ? change(size) : change);
   const results = [];
   for (let count = once ? 1 : Number(options.runs); count > 0; count--) {
-    const result = await measure(path.resolve(options.cli), run.split(" "), { cwd: directory, env });
+    const result = await runCommand(run.split(" "), directory);
     // `lint` exits with 2 if it has findings.
     if (result.code !== 0 && result.code !== 2)
       failures.push(`${run} ended with ${result.code}:\n${result.output.slice(-1000)}`);
@@ -84,17 +92,25 @@ for (const name of options.only?.split(",") ?? Object.keys(cases)) {
   }
   const { usual, least = 1, files, steps } = cases[name];
   const size = Math.max(least, Math.ceil(usual * Number(options.scale)));
-  const sizes = options["usual-only"] ? [size] : [size, size * 10];
+  const chosen = steps
+    .map((each) => (typeof each === "string" ? { run: each } : each))
+    .filter((step) => isNeeded(step) || new RegExp(options.steps).test(step.run));
+  if (options.unmeasured) {
+    const directory = createRepository(files(size));
+    for (const step of chosen) await measureStep(step, directory, size);
+    console.log(`${name}: ${chosen.length} steps have run.`);
+    continue;
+  }
+  const sizes = [size, size * 10];
   const directories = sizes.map((each) => createRepository(files(each)));
   console.log(
     `\n| ${sizes.join(" and ")} ${name} | CPU s | CPU s | Ratio | MiB | MiB | Ratio | Plans |\n|---|${"--:|".repeat(7)}`,
   );
   let readingSeconds;
   let planSeconds;
-  for (const step of steps.map((each) => (typeof each === "string" ? { run: each } : each))) {
-    if (!isNeeded(step) && !new RegExp(options.steps).test(step.run)) continue;
+  for (const step of chosen) {
     const small = await measureStep(step, directories[0], sizes[0]);
-    const large = options["usual-only"] ? small : await measureStep(step, directories[1], sizes[1]);
+    const large = await measureStep(step, directories[1], sizes[1]);
     const growth = { cpuSeconds: large.cpuSeconds / small.cpuSeconds, mib: large.mib / small.mib };
     const cells = (key, digits) => [small[key].toFixed(digits), large[key].toFixed(digits), growth[key].toFixed(1)];
     if (step.isPlan) planSeconds = large.cpuSeconds;

@@ -42,7 +42,7 @@ export async function startRegistry(archive, bytesPerSecond) {
 
 async function documentsOf(archive) {
   const { createMessage, generateKey, sign } = await import("openpgp");
-  const key = await generateKey({ type: "rsa", userIDs: [{ name: "Benchmark" }], format: "object" });
+  const key = await generateKey({ type: "rsa", rsaBits: 2048, userIDs: [{ name: "Benchmark" }], format: "object" });
   const shasum = createHash("sha256").update(archive).digest("hex");
   const sums = Buffer.from(`${shasum}  ${filename}\n`);
   const message = await createMessage({ binary: sums });

@@ -51,7 +51,12 @@ const commands: readonly Benchmark[] = [
     options: "--only plan-landing-zone --tools none --runs 1 --repeat-s 0",
     prints: /\| plan-landing-zone \| \d+ /,
   },
-  { script: "growth.mjs", options: "--scale 0 --usual-only", prints: /uses r0:terraform_data.link` \| \d/ },
+  { script: "growth.mjs", options: "--scale 0 --unmeasured", prints: /chain: \d+ steps have run/ },
+  {
+    script: "growth.mjs",
+    options: "--scale 0 --only chain --steps ^uses",
+    prints: /uses r0:terraform_data.link` \| \d/,
+  },
   { script: "state-locks.mjs", options: "2 1", prints: /state locks -all [\d.]+ s, ratio \d/ },
   { script: "state-history.mjs", options: "2 1 2", prints: /ratio \d.*output\.build: \d+ MiB/s },
   { script: "one-of-many.mjs", options: "1 2 1", prints: /-changed-since=HEAD` \| \d/ },
@@ -139,8 +144,8 @@ const tools: readonly Benchmark[] = [
   },
   {
     script: "random-states.mjs",
-    options: "--sets second --states 1",
-    prints: /\| second \| 100 ms, quotas \| \d/,
+    options: "--sets first --states 1",
+    prints: /\| first \| 100 ms, quotas \| \d/,
   },
   {
     script: "slow-cloud.mjs",
