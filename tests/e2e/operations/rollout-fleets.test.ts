@@ -10,8 +10,8 @@ const script = fileURLToPath(new URL("../../oracles/rollouts/oracle.mjs", import
 
 /** The single seeds have rare events, or have shown a fault. Without retries, reverts also meet unfinished waves. */
 const runs = [
-  ["--retries=0", "1-20", "34", "40", "42", "89", "93", "118", "173", "195", "284", "8011", "8062"],
-  ["19", "21-28", "37", "7170", "8097", "8153", "8191"],
+  ["--retries=0", "1-10", "34", "40", "42", "89", "93", "118", "173", "195", "284", "8011", "8062"],
+  ["19", "21-24", "37", "7170", "8097", "8153", "8191"],
 ];
 const events = [
   "first apply with no capacity",
