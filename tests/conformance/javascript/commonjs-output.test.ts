@@ -1,8 +1,10 @@
 // @module-tag long
 // tsc is the oracle: TypeScript that it compiles to CommonJS gives the same as a program and as a bundle, or is reported.
+import path from "node:path";
 import process from "node:process";
 import _ from "lodash";
 import { expect, it } from "vitest";
+import { writeFiles } from "../../support/directories.mjs";
 import { generateTypeScript } from "./generate-typescript.js";
 import { compile, folderWith, inNode, ways } from "./run-modules.js";
 
@@ -14,11 +16,13 @@ const count = Number(process.env.LANDFORM_CASES ?? 6);
 it(`runs ${count} generated projects as tsc's output runs`, { timeout: 3_600_000 }, async () => {
   const [wrong, tally] = [[], { program: 0, bundle: 0 }];
   const options = { module: "commonjs", target: "es2022", esModuleInterop: true, noCheck: true };
-  for (const seed of _.range(first, first + count)) {
+  const seeds = _.range(first, first + count);
+  const compiled = folderWith(settings(options));
+  for (const seed of seeds) writeFiles(path.join(compiled, `${seed}`), generateTypeScript(seed));
+  compile(compiled);
+  for (const seed of seeds) {
     const files = { ...generateTypeScript(seed), ...settings(options) };
-    const compiled = folderWith(files);
-    compile(compiled);
-    const want = inNode(compiled, "main.js").value;
+    const want = inNode(compiled, `${seed}/main.js`).value;
     if (want === undefined) continue;
     for (const way of ["program", "bundle"]) {
       const got = await ways[way](folderWith(files), "main.ts");

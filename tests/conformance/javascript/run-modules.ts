@@ -1,5 +1,5 @@
 // Runs the handler of a directory of modules: in Node, as a program, and from its archive.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -31,6 +31,16 @@ export function inNode(directory: string, file: string) {
   const options = { cwd: directory, encoding: "utf8", timeout: 60_000 } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "-e", code], options);
   return status === 0 ? { value: stdout.trim() } : { failure: /^\w*Error.*/m.exec(stderr)?.[0] ?? stderr };
+}
+
+/** What the handlers of independent files return, from one start of Node. A file that fails gives its error. */
+export function allInNode(directory: string, files: readonly string[]) {
+  const code = `const results = [];
+    for (const file of ${JSON.stringify(files)})
+      results.push(await import("./" + file).then(({ handler }) => handler()).then((value) => ({ value }), (error) => ({ failure: String(error) })));
+    console.log(JSON.stringify(results));`;
+  const options = { cwd: directory, encoding: "utf8", timeout: 60_000 } as const;
+  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", code], options));
 }
 
 /** The value of `expression`, and the first error or warning. */

@@ -4,7 +4,7 @@
 import path from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { removeDirectory, temporaryDirectory, writeFiles } from "../../support/directories.mjs";
-import { compile, folderWith, inNode, ways } from "./run-modules.js";
+import { allInNode, compile, folderWith, ways } from "./run-modules.js";
 
 const others = {
   "stage.ts": 'export enum Stage { Dev = "dev", Prod = "prod" } export const n = 4; export interface Shape {}',
@@ -16,6 +16,21 @@ const others = {
   "made.ts": 'import { sealed } from "./marks"; @sealed export default class { a = 1; }',
   "settings.ts": 'export let size = "small"; export const get = () => size;',
 };
+
+/** What the handler of each project returns after tsc has compiled it. All must have the same settings. */
+function afterTsc(projects: readonly Record<string, string>[]) {
+  const directory = temporaryDirectory({ "tsconfig.json": projects[0]["tsconfig.json"] });
+  try {
+    for (const [index, files] of projects.entries()) writeFiles(path.join(directory, `${index}`), files);
+    compile(directory);
+    return allInNode(
+      directory,
+      projects.map((_, index) => `${index}/main.js`),
+    );
+  } finally {
+    removeDirectory(directory);
+  }
+}
 
 const head = 'import { log, mark, sealed, wrap } from "./marks"; import { n, Shape, Stage } from "./stage";';
 
@@ -73,17 +88,13 @@ describe.each([
     "main.ts": `${head}\n${code}\nexport const handler = () => JSON.stringify(${value});`,
   });
 
-  let compiled = "";
+  let wanted = [];
   beforeAll(() => {
-    compiled = temporaryDirectory({ "tsconfig.json": JSON.stringify({ compilerOptions }) });
-    for (const [index, [code, value]] of cases.entries())
-      writeFiles(path.join(compiled, `${index}`), filesFor(code, value));
-    compile(compiled);
-    return () => removeDirectory(compiled);
+    wanted = afterTsc(cases.map(([code, value]) => filesFor(code, value)));
   });
 
   it.each(cases.map((each, index) => [...each, index]))("gives what tsc gives for %s", async (code, value, index) => {
-    const want = inNode(compiled, `${index}/main.js`);
+    const want = wanted[index];
     expect(want).toHaveProperty("value");
     for (const run of Object.values(ways))
       expect(await run(folderWith(filesFor(code, value)), "main.ts")).toEqual(want);
@@ -114,20 +125,17 @@ const fields = `import { log, mark } from "./marks";
   export const handler = () => JSON.stringify([[A, a, Inner, new Inner()].map(described), A.table, A.size, A.readonly, A.c, log]);`;
 
 describe.each(["es2020", "es2022"])("class fields for %s", (target) => {
-  it.each(
-    [true, false].flatMap((define) => [
-      [define, "decorated", fields],
-      [define, "plain", fields.replaceAll(/@mark\("."\)/g, "")],
-    ]),
-  )("are those of tsc with useDefineForClassFields %s, %s", async (useDefineForClassFields, _, code) => {
+  it.each([true, false])("are those of tsc with useDefineForClassFields %s", async (useDefineForClassFields) => {
     const compilerOptions = { module: "commonjs", experimentalDecorators: true, noCheck: true };
     const settings = { compilerOptions: { ...compilerOptions, target, useDefineForClassFields } };
-    const files = { ...others, "tsconfig.json": JSON.stringify(settings), "main.ts": code };
-    const compiled = folderWith(files);
-    compile(compiled);
-    const want = inNode(compiled, "main.js");
-    expect(want).toHaveProperty("value");
-    for (const run of Object.values(ways)) expect(await run(folderWith(files), "main.ts")).toEqual(want);
+    const filesFor = (code) => ({ ...others, "tsconfig.json": JSON.stringify(settings), "main.ts": code });
+    const projects = { decorated: filesFor(fields), plain: filesFor(fields.replaceAll(/@mark\("."\)/g, "")) };
+    const wanted = afterTsc(Object.values(projects));
+    for (const [index, [name, files]] of Object.entries(projects).entries()) {
+      expect(wanted[index], name).toHaveProperty("value");
+      for (const run of Object.values(ways))
+        expect(await run(folderWith(files), "main.ts"), name).toEqual(wanted[index]);
+    }
   });
 });
 
