@@ -1,7 +1,7 @@
 // @module-tag long
 // The requests of the oss backend, beside those of Terraform and OpenTofu.
-import { describe, expect, it, onTestFinished } from "vitest";
-import { temporaryDirectory } from "../support/directories.mjs";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { removeDirectory, temporaryDirectory } from "../support/directories.mjs";
 import { haveTofu, sandbox } from "../support/sandbox.js";
 import { backendBlock, makeCertificate } from "../support/servers/loopback.mjs";
 import { startOss } from "../support/servers/oss.mjs";
@@ -107,12 +107,18 @@ const cases = {
   "a profile": { lines, settings: { ...noKeys, profile: "role", shared_credentials_file: "config.json" } },
 };
 
+let certificate: ReturnType<typeof makeCertificate>;
+beforeAll(() => {
+  const directory = temporaryDirectory();
+  certificate = makeCertificate(directory, "sts");
+  return () => removeDirectory(directory);
+});
+
 describe.each([
   { dialect: "terraform", program: terraform115, needs: "Terraform 1.15 in LANDFORM_TERRAFORM_1_15" },
   { dialect: "tofu", program: haveTofu ? "tofu" : undefined, needs: "tofu" },
 ])("the requests of oss (needs $needs)", ({ dialect, program }) => {
   it.skipIf(!program).each(Object.keys(cases))("agree with %s", async (name) => {
-    const certificate = makeCertificate(temporaryDirectory({}, onTestFinished), "sts");
     const theirs = await observe(cases[name], dialect, program, certificate);
     const ours = await observe(cases[name], dialect, undefined, certificate);
     expect([ours.objects, ours.rows]).toEqual([theirs.objects, theirs.rows]);
