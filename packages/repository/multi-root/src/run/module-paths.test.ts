@@ -1,10 +1,11 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { open, openAll } from "landform";
-import { describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { removeDirectory, temporaryDirectory } from "../../../../../tests/support/directories.mjs";
 import { quietEnv, rootsDirectory } from "../testdata/roots-directory.js";
 
 const usual = ".terraform/modules/db";
@@ -16,8 +17,9 @@ const program = 'provisioner "local-exec" { command = "echo" }';
 function setUp(ref = "main") {
   const { directory: top, write } = rootsDirectory({ "module/main.tf": "" });
   const [directory, cwd] = [path.join(top, "root"), path.join(top, "module")];
-  const git = (line) => execFileSync("git", `-c user.name=t -c user.email=t@example.com ${line}`.split(" "), { cwd });
-  git("init -qb main");
+  const settings = "-c user.name=t -c user.email=t@example.com -c maintenance.auto=false";
+  const git = (line) => execFileSync("git", `${settings} ${line}`.split(" "), { cwd });
+  git("init -qb main --template=");
   write({
     "root/main.tf": `variable "name" { default = "" }\nmodule "db" { source = "git::${pathToFileURL(cwd)}?ref=${ref}" }`,
     "root/landform.roots.hcl":
@@ -27,6 +29,7 @@ function setUp(ref = "main") {
   return {
     git,
     write,
+    top,
     directory,
     publish(code, data = "") {
       write({ "module/main.tf": code, "module/data": data });
@@ -146,7 +149,7 @@ describe("a module that builds in the folder that environments share", { timeout
   };
 
   /** Both states have the usual path, as after Terraform. Dev and then prod have deployed the first build. */
-  async function deployed(module) {
+  async function deploy(module) {
     const root = setUp();
     root.publish(holding(`"${usual}"`));
     await (await root.all()).apply();
@@ -155,6 +158,26 @@ describe("a module that builds in the folder that environments share", { timeout
     for (const name of ["dev", "prod"]) await (await root[name]()).apply();
     const has = (name) => readFileSync(path.join(root.directory, `${name}.deployed`), "utf8").trim();
     return { ...root, release, has };
+  }
+
+  const starts = new Map();
+  afterAll(() => {
+    for (const { copy } of starts.values()) removeDirectory(copy);
+  });
+
+  /** Deploys each module once. Later tests get a copy at the same path, which the module's address contains. */
+  async function deployed(module) {
+    const options = { recursive: true, preserveTimestamps: true, verbatimSymlinks: true };
+    if (starts.has(module)) {
+      const { root, copy } = starts.get(module);
+      onTestFinished(() => removeDirectory(root.top));
+      cpSync(copy, root.top, options);
+      return root;
+    }
+    const [root, copy] = [await deploy(module), temporaryDirectory()];
+    cpSync(root.top, copy, options);
+    starts.set(module, { root, copy });
+    return root;
   }
 
   it.each([
