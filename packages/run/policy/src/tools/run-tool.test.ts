@@ -5,10 +5,17 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { checkov, conftest, trivy } from "@landform/policy";
 import { open, openAll } from "landform";
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
 
 useOwnFolders();
+
+// For such small plans, the tools would spend much of their time on garbage collection, idle threads and subprocesses.
+beforeAll(() => {
+  vi.stubEnv("GOGC", "400");
+  vi.stubEnv("GOMAXPROCS", "1");
+  vi.stubEnv("CHECKOV_PARALLELIZATION_TYPE", "none");
+});
 
 const files = {
   "main.tf": `variable "secret" {\ndefault = "hunter\\"two"\nsensitive = true\n}
