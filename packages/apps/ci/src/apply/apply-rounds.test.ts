@@ -17,6 +17,13 @@ async function merged(files) {
   return repo;
 }
 
+/** A repository whose first commit has been applied. */
+async function applied(files) {
+  const repo = repository(files);
+  await repo.seed();
+  return repo;
+}
+
 const statusOf = (repo, name) =>
   repo.state.statuses.find(({ context }) => context === `landform/apply: ${name}`)?.description;
 
@@ -37,25 +44,23 @@ describe("the rounds of ci apply", () => {
   ])("decide a replacement with the real output, which is $zone", async ({ zone, creations }) => {
     const site = (input) => root("a", object("x", input), 'output "id" { value = terraform_data.x.output[0] }');
     const server = object("y", "2", `triggers_replace = ${id}\n${provisioner("echo >> STATES/runs")}`);
-    const repo = await merged({ ...site('["a", 1]'), ...root("b", reads("a"), server) });
-    await repo.apply();
+    const repo = await applied({ ...site('["a", 1]'), ...root("b", reads("a"), server) });
     expect(await repo.plan(repo.open(site(`["${zone}", 2]`)))).toMatchObject({ result: true });
-    repo.merge(2);
+    repo.merge(1);
     expect(await repo.apply()).toMatchObject({ result: true });
     expect(readFileSync(path.join(repo.top, "runs"), "utf8")).toHaveLength(creations);
   });
 
   it("apply nothing if a root still reads a deleted output", async () => {
-    const repo = await merged({
+    const repo = await applied({
       ...root("a", object("x", "1"), 'output "id" { value = "old" }'),
       ...root("b", reads("a"), object("y", id)),
     });
-    await repo.apply();
     expect(await repo.plan(repo.open(root("a", object("x", "2"))))).toMatchObject({
       result: false,
       log: expect.stringContaining("Unsupported attribute"),
     });
-    repo.merge(2);
+    repo.merge(1);
     expect((await repo.apply()).result).toBe(false);
     expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, { y: "old" }]);
   });

@@ -24,13 +24,15 @@ describe("a move between roots", () => {
     expect(await repo.plan(pull)).toMatchObject({ result: true, log: expect.stringContaining("Planning 1 of 2") });
   });
 
-  it.each([
-    { problem: "cannot be planned", value: "x" },
-    { problem: "differs from what was shown", value: "2" },
-  ])("leaves the source as it is if the destination $problem", async ({ value }) => {
+  it("leaves the source as it is if the destination cannot be planned, or differs from what was shown", async () => {
     const repo = await mergedMove('variable "v" { default = "1" }', object("y", "tonumber(var.v)"));
-    expect((await repo.apply({ env: { TF_VAR_v: value } })).result).toBe(false);
-    expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x0: 1 }, {}]);
+    for (const [TF_VAR_v, problem] of [
+      ["x", "cannot convert"],
+      ["2", "was shown as"],
+    ]) {
+      expect(await repo.apply({ env: { TF_VAR_v } })).toEqual({ result: false, log: expect.stringContaining(problem) });
+      expect([repo.inputs("a"), repo.inputs("b")], problem).toEqual([{ x0: 1 }, {}]);
+    }
     expect((await repo.apply()).result).toBe(true);
     expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{}, { x0: 1, y: 1 }]);
   });
