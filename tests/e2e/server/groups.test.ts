@@ -85,11 +85,14 @@ output "id" { value = terraform_data.db.id }\n`;
   /** Wait for the final status of a commit, or for a comment with `heading`, and resolve to the comment. */
   async function commentOn(pull: number, commit: string, heading?: string): Promise<string> {
     const comment = async () => (await forge(`/issues/${pull}/comments`))[0]?.body ?? "";
-    await until(async () =>
-      heading === undefined
-        ? (await forge(`/commits/${commit}/status`)).statuses?.some(({ status }) => status !== "pending")
-        : (await comment()).includes(`## ${heading}\n\nCommit \`${commit.slice(0, 10)}\``),
-    ).catch(async () => {
+    const subject = `Commit \`${commit.slice(0, 10)}\``;
+    await until(async () => {
+      const body = await comment();
+      if (heading !== undefined) return body.includes(`## ${heading}\n\n${subject}`);
+      // Gitea starts git to read a status, and the status follows the comment.
+      if (!body.includes(subject) || body.includes("| pending |")) return false;
+      return (await forge(`/commits/${commit}/status`)).statuses?.some(({ status }) => status !== "pending");
+    }).catch(async () => {
       throw new Error(`${await comment()}\n${server.output}`);
     });
     return comment();
@@ -105,7 +108,7 @@ output "id" { value = terraform_data.db.id }\n`;
 
   beforeAll(async () => {
     vi.stubEnv("SSL_CERT_FILE", server.env.SSL_CERT_FILE);
-    gitea = await startGitea().finally(() => vi.unstubAllEnvs());
+    gitea = await startGitea({ usesOAuth: true }).finally(() => vi.unstubAllEnvs());
     const bot = await gitea.createUser("bot", ["write:repository", "write:issue", "read:user"]);
     repository = await gitea.createRepository(gitea.admin, "infra", {
       "network/main.tf": network("10.0.0.0/16"),

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
@@ -15,21 +15,27 @@ export const haveGitea = isOnPath("gitea");
 /**
  * @typedef {Awaited<ReturnType<typeof startGitea>>} Gitea
  * @typedef {ReturnType<typeof repositoryAt>} GiteaRepository
- * @typedef {Awaited<ReturnType<typeof signIn>>} GiteaUser
+ * @typedef {ReturnType<typeof userOf>} GiteaUser
  * @typedef {Record<string, string | null>} FileChanges Contents by path. Null deletes a file.
  * @typedef {"merge" | "squash" | "rebase" | "rebase-merge" | "fast-forward-only"} MergeStyle
  */
 
 const password = "test-password-1";
 
-/** A real Gitea on loopback. Starting it is costly, so share one within a test file. */
-export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookHosts = true } = {}) {
+/**
+ * A real Gitea on loopback. Starting it is costly, so share one within a test file.
+ * With `usesOAuth`, users get OAuth tokens. Gitea hashes a personal token anew for each request, which doubles its work.
+ */
+export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookHosts = true, usesOAuth = false } = {}) {
   const directory = temporaryDirectory();
   const port = await freePort();
   const url = `http://127.0.0.1:${port}${subPath}`;
   const configuration = path.join(directory, "app.ini");
-  writeFileSync(configuration, configurationText(url, pageSize, verifiesWebhookHosts));
+  const hooks = path.join(directory, "hooks");
+  writeHooks(hooks, configuration);
+  writeFileSync(configuration, configurationText({ url, hooks, pageSize, verifiesWebhookHosts, usesOAuth }));
   const env = { GITEA_WORK_DIR: directory, HOME: directory, GOGC: "400" };
+  const createToken = usesOAuth ? createOAuthToken : createPersonalToken;
   const command = (...argv) => run("gitea", ["-c", configuration, ...argv], { env: { ...process.env, ...env } });
   const isReady = async () => (await fetch(`${url}/api/healthz`)).ok;
   const stop = await startProgram(["gitea", "-c", configuration, "web"], isReady, env);
@@ -41,7 +47,7 @@ export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookH
   try {
     const account = ["--username=root", `--password=${password}`, "--email=root@example.test"];
     await command("admin", "user", "create", "--admin", ...account, "--must-change-password=false");
-    admin = await signIn(url, "root", ["all"]);
+    admin = userOf(url, "root", await createToken(url, "root", ["all"]));
   } catch (error) {
     close();
     throw error;
@@ -56,7 +62,7 @@ export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookH
     async createUser(name, scopes = ["all"]) {
       const user = { username: name, email: `${name}@example.test`, password, must_change_password: false };
       await admin.api("POST", "/admin/users", user);
-      return signIn(url, name, scopes);
+      return userOf(url, name, await createToken(url, name, scopes));
     },
     /** A private repository whose branch `main` has a README and `files`, unless it `isEmpty`. */
     async createRepository(owner, name, files = {}, { organization = "", isEmpty = false } = {}) {
@@ -67,14 +73,25 @@ export async function startGitea({ subPath = "", pageSize = 50, verifiesWebhookH
         auto_init: !isEmpty,
         default_branch: "main",
       });
-      // Each hook starts Gitea's program again. These two only refuse pushes, which `protect` allows.
-      const hooks = path.join(directory, "data/gitea-repositories", `${created.full_name.toLowerCase()}.git/hooks`);
-      for (const hook of ["pre-receive", "update"]) rmSync(path.join(hooks, hook));
       const repository = repositoryAt(url, owner, created.full_name);
       if (Object.keys(files).length > 0) await repository.commit("main", files);
       return repository;
     },
   };
+}
+
+/**
+ * Gitea's hooks for all repositories, without those that would start its large program in vain. `pre-receive` and
+ * `update` only refuse pushes, which `protect` allows, and `post-receive` ignores Gitea's internal pushes.
+ */
+function writeHooks(directory, configuration) {
+  mkdirSync(directory);
+  for (const hook of ["post-receive", "proc-receive"]) {
+    const script = `#!/bin/sh
+[ "$GITEA_INTERNAL_PUSH" = true ] || GOGC=off exec gitea hook --config='${configuration}' ${hook}
+`;
+    writeFileSync(path.join(directory, hook), script, { mode: 0o755 });
+  }
 }
 
 /** Everything is done as `owner`, unless `as` names another user. */
@@ -151,10 +168,43 @@ function repositoryAt(url, owner, fullName) {
 }
 
 /** The user's `api` calls `/api/v1` + `route`, and returns the parsed answer. It rejects unless that is a success. */
-async function signIn(url, name, scopes) {
-  const basic = apiWith(url, `Basic ${btoa(`${name}:${password}`)}`);
-  const { sha1: token } = await basic("POST", `/users/${name}/tokens`, { name: "tests", scopes });
+function userOf(url, name, token) {
   return { name, password, token, api: apiWith(url, `token ${token}`) };
+}
+
+const apiWithPassword = (url, name) => apiWith(url, `Basic ${btoa(`${name}:${password}`)}`);
+
+async function createPersonalToken(url, name, scopes) {
+  return (await apiWithPassword(url, name)("POST", `/users/${name}/tokens`, { name: "tests", scopes })).sha1;
+}
+
+/** Register an application, and authorize it as a browser would. */
+async function createOAuthToken(url, name, scopes) {
+  const application = { name: "tests", redirect_uris: [url], confidential_client: true };
+  const { client_id, client_secret } = await apiWithPassword(url, name)(
+    "POST",
+    "/user/applications/oauth2",
+    application,
+  );
+  const cookies = new Map();
+  const submit = async (route, fields) => {
+    const response = await fetch(url + route, {
+      method: "POST",
+      redirect: "manual",
+      headers: { cookie: [...cookies].map((pair) => pair.join("=")).join("; ") },
+      body: new URLSearchParams({ ...fields, _csrf: cookies.get("_csrf") ?? "" }),
+    });
+    if (response.status >= 400) throw new Error(`POST ${route}: ${response.status} ${await response.text()}`);
+    for (const cookie of response.headers.getSetCookie()) cookies.set(...cookie.split(/[=;]/, 2));
+    return response;
+  };
+  const request = { client_id, redirect_uri: url, scope: scopes.join(" "), state: "tests" };
+  await submit("/user/login", { user_name: name, password });
+  await submit("/login/oauth/authorize", { ...request, response_type: "code" });
+  const { headers } = await submit("/login/oauth/grant", { ...request, granted: "true" });
+  const code = new URL(headers.get("location")).searchParams.get("code");
+  const exchange = { ...request, client_secret, code, grant_type: "authorization_code" };
+  return (await (await submit("/login/oauth/access_token", exchange)).json()).access_token;
 }
 
 function apiWith(url, authorization) {
@@ -167,7 +217,7 @@ function apiWith(url, authorization) {
   };
 }
 
-function configurationText(url, pageSize, verifiesWebhookHosts) {
+function configurationText({ url, hooks, pageSize, verifiesWebhookHosts, usesOAuth }) {
   const { port, pathname } = new URL(url);
   return `RUN_USER = ${userInfo().username}
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
@@ -187,8 +237,11 @@ MAX_IDLE_CONNS = 32
 [security]
 INSTALL_LOCK = true
 PASSWORD_HASH_ALGO = pbkdf2_v1
+[git.config]
+core.hooksPath = ${hooks}
 [oauth2]
-ENABLED = false
+ENABLED = ${usesOAuth}
+ACCESS_TOKEN_EXPIRATION_TIME = 86400
 JWT_SIGNING_ALGORITHM = HS256
 [api]
 MAX_RESPONSE_ITEMS = ${pageSize}
