@@ -11,6 +11,7 @@ import tar from "tar-stream";
 import { afterAll, beforeAll } from "vitest";
 import { removeDirectory } from "./directories.mjs";
 import { cleanEnvironment, landform } from "./sandbox.js";
+import { copyDevData } from "./servers/dev-data.js";
 import { postgresProgram } from "./servers/postgres.mjs";
 
 export const withoutPostgres = "needs PostgreSQL";
@@ -18,13 +19,16 @@ export const withoutPostgres = "needs PostgreSQL";
 /** Many tests steer their runs through files. A later flag overrides this one. */
 const unconfined = "-confine=off";
 
+/** Where the user of a run plays no part. A worker whose runs have other users first warms up, at the cost of four jobs. */
+export const asOwnUser = "-run-as=self";
+
 /** Resolves to the first truthy result. It asks less often as time passes, because each question slows a busy machine. */
 export async function until(check, what = String(check)) {
   const start = Date.now();
   for (let waited = 0; waited < 120_000; waited = Date.now() - start) {
     const result = await check();
     if (result) return result;
-    await setTimeout(Math.min(100 + waited / 8, 600));
+    await setTimeout(Math.min(150 + waited / 4, 600));
   }
   throw new Error(`gave up waiting for ${what}`);
 }
@@ -53,6 +57,8 @@ export function useRunServer(...flags: string[]): RunServer {
   afterAll(() => server.remove());
   return server;
 }
+
+const newDirectory = () => mkdtempSync(path.join(tmpdir(), "landform-server-"));
 
 interface Sent {
   body?: unknown;
@@ -86,9 +92,16 @@ export class RunServer {
     return Number(execFileSync("pgrep", ["-P", String(this.pid), "-f", " worker -drain"], { encoding: "utf8" }));
   }
 
-  /** Another start continues with the same data and port. */
+  /** Spares the first start the creation of its database and its certificate. */
+  async prepare() {
+    this.directory = newDirectory();
+    await copyDevData(this.directory);
+  }
+
+  /** Another start continues with the same data and port. Another `program`, or a given `directory`, is not prepared. */
   async start() {
-    this.directory ||= mkdtempSync(path.join(tmpdir(), "landform-server-"));
+    if (this.directory === "" && this.program === landform) await this.prepare();
+    this.directory ||= newDirectory();
     const listen = `-listen=${this.env.TF_CLOUD_HOSTNAME ?? "127.0.0.1:0"}`;
     const argv = ["server", "-dev", `-data=${this.directory}`, listen, "-rate-limit=5000", unconfined, ...this.#flags];
     rmSync(path.join(this.directory, "client.env"), { force: true });
@@ -120,7 +133,7 @@ export class RunServer {
 
   async startWorkerWith(env: Record<string, string>, ...flags: string[]) {
     const before = this.output.length;
-    const worker = this.#spawn(["worker", "-run-as=self", unconfined, ...flags], {
+    const worker = this.#spawn(["worker", asOwnUser, unconfined, ...flags], {
       ...env,
       ...this.readEnvironment("server.env"),
     });

@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { RunServer } from "../../support/run-server.js";
+import { asOwnUser, RunServer } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { stored } from "./stored-copy.js";
 import { approve, endRestore, restore } from "./stored-server.js";
 
 describe.skipIf(!havePostgres)("the database of release 0.11.0 (needs PostgreSQL)", () => {
-  const server = new RunServer();
+  const server = new RunServer([asOwnUser]);
   beforeAll(async () => {
     await restore("server-0.11", server);
     endRestore(server);

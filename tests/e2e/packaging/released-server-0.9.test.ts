@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { RunServer, resource, until } from "../../support/run-server.js";
+import { asOwnUser, RunServer, resource, until } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { stored } from "./stored-copy.js";
 import { approve, endRestore, restore } from "./stored-server.js";
@@ -15,7 +15,7 @@ function upload(name: "approved" | "edited") {
 }
 
 describe.skipIf(!havePostgres)("the database of release 0.9.0 (needs PostgreSQL)", () => {
-  const server = new RunServer();
+  const server = new RunServer([asOwnUser]);
   const workspace = (name: string) => server.api("GET", `/organizations/default/workspaces/${name}`);
   const output = async (name: string, key: string) => (await server.state(await workspace(name))).outputs[key].value;
   const newestRun = async (name: string) =>

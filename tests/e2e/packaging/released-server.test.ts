@@ -7,14 +7,14 @@ import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { SMTPServer } from "smtp-server";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { RunServer, resource, until } from "../../support/run-server.js";
+import { asOwnUser, RunServer, resource, until } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { copyOf, stored } from "./stored-copy.js";
 import { approve, endRestore, restore } from "./stored-server.js";
 
 /** A `server -dev` that has started on a stored database. */
-async function restoredServer(name: string, server = new RunServer()): Promise<RunServer> {
+async function restoredServer(name: string, server = new RunServer([asOwnUser])): Promise<RunServer> {
   onTestFinished(() => server.remove());
   await restore(name, server);
   return server;
@@ -113,7 +113,7 @@ async function startMailbox() {
 
 it.skipIf(!havePostgres)("continues with a released server's groups and unsent e-mail (needs PostgreSQL)", async () => {
   const { messages, flags } = await startMailbox();
-  const server = new RunServer(flags);
+  const server = new RunServer([asOwnUser, ...flags]);
   // The stored readers name this address. `freePort` never chooses it.
   server.env.TF_CLOUD_HOSTNAME = "127.0.0.1:32140";
   await restoredServer("server-0.4", server);
@@ -203,7 +203,7 @@ it.skipIf(!havePostgres)("continues with a released server's held run and round 
 });
 
 describe.skipIf(!havePostgres)("the database of release 0.8.0 (needs PostgreSQL)", () => {
-  const server = new RunServer();
+  const server = new RunServer([asOwnUser]);
   const workspace = (name: string) => server.api("GET", `/organizations/default/workspaces/${name}`);
   const output = async (name: string, key: string) => (await server.state(await workspace(name))).outputs[key].value;
   const metrics = async () => (await server.send("GET", "/metrics")).text;

@@ -1,25 +1,27 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { startPostgres } from "../../../packages/apps/server/src/dev/private-postgres.js";
 import type { RunServer } from "../../support/run-server.js";
 import { cleanEnvironment, landform } from "../../support/sandbox.js";
+import { postgresProgram } from "../../support/servers/postgres.mjs";
 import { stored } from "./stored-copy.js";
+
+const emptyDatabase = "\\connect template1\nDROP DATABASE postgres; CREATE DATABASE postgres;\n\\connect postgres";
 
 /** Start `server` on a stored database. */
 export async function restore(name: string, server: RunServer): Promise<void> {
-  server.directory = mkdtempSync(path.join(tmpdir(), "landform-server-"));
+  await server.prepare();
   const file = (each: string) => path.join(server.directory, each);
   for (const each of ["server-key", "token"]) cpSync(path.join(stored, name, each), file(each));
-  writeFileSync(file("database-password"), "password");
-  const postgres = await startPostgres(file("postgres"), "password", process.env);
+  const password = readFileSync(file("database-password"), "utf8").trim();
+  const postgres = await startPostgres(file("postgres"), password, process.env);
   try {
     const dump = gunzipSync(readFileSync(path.join(stored, name, "database.sql.gz")));
-    const input = `${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
-    execFileSync("psql", ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
+    const input = `${emptyDatabase}\n${dump.toString()}\nUPDATE public.tokens SET expires_at = now() + interval '30 days' WHERE name = 'admin';`;
+    execFileSync(postgresProgram("psql"), ["-q", "-v", "ON_ERROR_STOP=1", postgres.url], { input, stdio: "pipe" });
   } finally {
     await postgres.stop();
   }

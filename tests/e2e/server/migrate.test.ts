@@ -1,14 +1,14 @@
 // @module-tag long
 import { createHash, generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const sshKey = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "sec1", format: "pem" });
 
 describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer(asOwnUser);
   const create = async (route: string, attributes = {}, links = {}): Promise<string> =>
     (await server.api("POST", route, resource(attributes, links))).id;
   const copied = (name: string) => server.api("GET", `/organizations/new/workspaces/${name}`);
