@@ -9,6 +9,8 @@ export interface Step {
   readonly command: string;
   readonly breaks?: string;
   readonly configuration?: string;
+  /** Gives the text of a state to write before the command. */
+  readonly state?: () => string;
   /** Fields to overwrite in the first object of the state before the command; `undefined` removes one. */
   readonly stored?: Readonly<Record<string, unknown>>;
 }
@@ -35,8 +37,9 @@ export async function traceOf(
   const directory = mkdtempSync(path.join(tmpdir(), "landform-trace-"));
   try {
     const texts: string[] = [];
-    for (const { command, breaks = "", configuration, stored } of steps) {
+    for (const { command, breaks = "", configuration, state, stored } of steps) {
       if (configuration !== undefined) writeFileSync(path.join(directory, "main.tf"), header + configuration);
+      if (state !== undefined) writeFileSync(path.join(directory, "terraform.tfstate"), state());
       if (stored !== undefined) editFirstObject(path.join(directory, "terraform.tfstate"), stored);
       const tool = toolIn(directory, program, environment(directory, providers, breaks));
       const { code, stdout, stderr } = await tool.run(...command.split(" "), "-no-color");

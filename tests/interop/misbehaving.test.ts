@@ -32,14 +32,20 @@ const meta = `terraform {\n  provider_meta "raw" {\n    module = "m"\n  }\n}\n${
 
 const apply = "apply -auto-approve";
 const create = (breaks: string): readonly Step[] => [{ configuration: thing, command: apply, breaks }];
-const again = (breaks: string, command = apply): readonly Step[] => [...create(""), { command, breaks }];
-const change = (configuration: string): readonly Step[] => [...create(""), { configuration, command: apply }];
+/** The state that both programs leave in the case "creating". */
+let created = "";
+const afterCreating = (step: Step): Step => ({ configuration: thing, state: () => created, ...step });
+const again = (breaks: string, command = apply): readonly Step[] => [afterCreating({ command, breaks })];
+const change = (configuration: string, breaks = ""): readonly Step[] => [
+  afterCreating({ configuration, command: apply, breaks }),
+];
 const once = (configuration: string, breaks: string): readonly Step[] => [{ configuration, command: apply, breaks }];
 const inTofu = (step: Step): Step => ({ ...step, command: `-dialect=tofu ${step.command}` });
 
 /** The rule that is broken, and while doing what. */
 const cases: Readonly<Record<string, readonly Step[]>> = {
   ...table("creating", create, [
+    "",
     "plan-other-value",
     "plan-other-secret",
     "plan-unknown-value",
@@ -157,7 +163,11 @@ function table(
 /** Both programs run the same configuration with a provider that breaks a rule: they say, ask and keep the same. */
 describe.skipIf(fixtures === "" || !haveTerraform)("a provider that breaks rules (needs Go and terraform)", () => {
   const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
-  beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
+  beforeAll(async () => {
+    cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw"));
+    const { state } = await traceOf("landform", providers, create(""));
+    created = JSON.stringify({ ...state, lineage: "created", serial: 1 });
+  });
   afterAll(() => removeDirectory(providers));
 
   it("dying during a create names the object that may exist", async () => {
@@ -201,8 +211,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)("a provider that breaks rules
     },
   ])("a $name object that is upgraded to null stays in the state", async ({ configuration, stored }) => {
     const steps = [
-      ...create(""),
-      { configuration, command: "plan -out=saved" },
+      afterCreating({ configuration, command: "plan -out=saved" }),
       { command: "apply saved", breaks: "upgrade-null" },
     ];
     const { text, state } = await traceOf("landform", providers, steps);
@@ -213,7 +222,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)("a provider that breaks rules
   it.each(["error-UpgradeResourceState", "fail-ReadResource", "exit-ReadResource"])(
     "%s names an object without a block",
     async (breaks) => {
-      const { text } = await traceOf("landform", providers, [...create(""), ...once("", breaks)]);
+      const { text } = await traceOf("landform", providers, change("", breaks));
       expect(text).toContain("This error is about raw_thing.a.");
     },
   );
