@@ -10,12 +10,13 @@ export interface Observation {
   readonly text: string;
 }
 
-/** Run a scenario in the new folder `directory`. */
+/** Run a scenario in the new folder `directory`. With `hasOverrides`, its providers need not be installed. */
 export async function observe(
   program: Program,
   { main, module = "", rounds }: Scenario,
   directory: string,
   env: Readonly<Record<string, string>>,
+  { hasOverrides = false } = {},
 ): Promise<Observation> {
   mkdirSync(path.join(directory, "m"), { recursive: true });
   writeFileSync(path.join(directory, "main.tf"), `variable "round" { type = number }\n${main}\n`);
@@ -30,7 +31,7 @@ export async function observe(
     if (code !== 0) facts.add(`${step} fails`);
     return code === 0;
   };
-  const needsInit = /^module/m.test(main) || needsProviders({ main });
+  const needsInit = /^module/m.test(main) || (!hasOverrides && needsProviders({ main }));
   if (needsInit && !(await run("init", "init"))) return { facts: [...facts], text };
   for (let round = 1; round <= Math.max(rounds, 1); round++) {
     if (!(await run(`plan ${round}`, "plan", `-var=round=${round}`, "-out=saved"))) break;

@@ -7,7 +7,7 @@ import { dialects } from "@landform/dialect";
 import { afterAll, describe, it } from "vitest";
 import { cleanEnvironment } from "../../support/sandbox.js";
 import { ourProgram, realProgram } from "../programs.js";
-import { haveMirror, providerMirror } from "../real-services.js";
+import { haveMirror, overridingConfig, providerMirror } from "../real-services.js";
 import { needsProviders, observe } from "./observe.js";
 import { scenarios } from "./scenarios.js";
 
@@ -19,6 +19,9 @@ writeFileSync(
   env.TF_CLI_CONFIG_FILE,
   `provider_installation {\n  filesystem_mirror { path = "${providerMirror}" }\n}\n`,
 );
+const theirEnv = { TF_CLI_CONFIG_FILE: path.join(root, "overrides.tfrc") };
+const providers = haveMirror ? ["random", "local", "tls", "kubernetes"] : [];
+writeFileSync(theirEnv.TF_CLI_CONFIG_FILE, overridingConfig(providerMirror, providers));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe.each(tools ?? ["terraform"])("%s", (tool) => {
@@ -32,7 +35,7 @@ describe.each(tools ?? ["terraform"])("%s", (tool) => {
     skip(version === undefined, `${tool} is not installed`);
     skip(!haveMirror && needsProviders(scenario), "LANDFORM_TEST_MIRROR does not name a mirror of providers");
     const directory = () => mkdtempSync(path.join(root, "run-"));
-    const expected = await observe(realProgram(tool), scenario, directory(), env);
+    const expected = await observe(realProgram(tool), scenario, directory(), theirEnv, { hasOverrides: true });
     skip(/Error: (Unsupported (argument|block)|Call to unknown)/.test(expected.text), "the release lacks this syntax");
     const actual = await observe(ourProgram(dialect), scenario, directory(), env);
     expect(actual.facts).toEqual(expected.facts);
