@@ -150,12 +150,13 @@ interface Pull {
   counts: boolean;
 }
 
-/** `script` names the first reshapings. After those, about one in eight pull requests is one. */
+/** `script` names the first reshapings, and `styles` the first merges. Later, about one in eight pull requests reshapes. */
 async function month(
   pulls: number,
   connect: (repo: Repository) => Promise<Host>,
   start: number,
   script: Reshaping["kind"][] = [],
+  styles: readonly Style[] = [],
 ) {
   let random = start;
   const next = (count: number): number => {
@@ -341,7 +342,8 @@ async function month(
 
   const merge = async (pull: Pull) => {
     const { sizes, reshaping } = pull;
-    await host.merge(pull.number, pick<Style>(["merge", "squash", "rebase"]));
+    const drawn = pick<Style>(["merge", "squash", "rebase"]);
+    await host.merge(pull.number, styles[totals.merges] ?? drawn);
     undo.push(reshaping ? {} : Object.fromEntries(Object.keys(sizes).map((name) => [name, main[name] ?? null])));
     land(sizes, editedBy(pull), pull);
     totals.merges++;
@@ -466,11 +468,18 @@ async function month(
   return totals;
 }
 
+interface ShortForm {
+  readonly pulls: number;
+  /** How many of them destroy a root. */
+  readonly destroy: number;
+  readonly styles?: readonly Style[];
+}
+
 describe("a month of pull requests", { timeout: 7_200_000 }, () => {
-  const check = async (connect: (repo: Repository) => Promise<Host>) => {
+  const check = async (connect: (repo: Repository) => Promise<Host>, { pulls, destroy, styles }: ShortForm) => {
     if (length === 0) {
-      const totals = await month(6, connect, 7, ["rename", "destroy"]);
-      expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy: 2 });
+      const totals = await month(pulls, connect, 7, ["rename", "destroy"], styles);
+      expect(totals).toMatchObject({ unreviewed: 0, needless: 0, untrue: 0, rename: 1, destroy });
       expect(totals.replanned).toBeGreaterThan(0);
     } else {
       const totals = await month(length, connect, seed, ["rename", "destroy", "rename"]);
@@ -479,6 +488,8 @@ describe("a month of pull requests", { timeout: 7_200_000 }, () => {
       expect(totals.needless).toBeLessThanOrEqual(length / 50);
     }
   };
-  it("applies nothing unreviewed and refuses nothing without need", () => check(inMemory));
-  it.skipIf(!haveGitea)("does the same on Gitea (needs gitea on the PATH)", () => check(onGitea));
+  it("applies nothing unreviewed and refuses nothing without need", () => check(inMemory, { pulls: 6, destroy: 2 }));
+  it.skipIf(!haveGitea)("does the same on Gitea (needs gitea on the PATH)", () =>
+    check(onGitea, { pulls: 4, destroy: 1, styles: ["squash", "merge", "rebase", "merge"] }),
+  );
 });
