@@ -8,34 +8,51 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { dialects } from "@landform/dialect";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ServiceHosts } from "../../services/service-hosts.js";
 import { listRemoteRefs } from "../git-refs.js";
 import { ModuleSources } from "../module-sources.js";
+
+function repositoryAt(directory: string) {
+  const settings = ["-c", "user.name=t", "-c", "user.email=t@example.com", "-c", "maintenance.auto=false"];
+  const git = (...words) =>
+    execFileSync("git", ["-C", directory, ...settings, ...words])
+      .toString()
+      .trim();
+  const commit = (text) => {
+    fs.writeFileSync(path.join(directory, "main.tf"), text);
+    git("add", ".");
+    git("commit", "-qm", text);
+    git("tag", "-fam", "release", "v1");
+    return git("rev-parse", "HEAD");
+  };
+  return { git, commit };
+}
+
+/** The repository that each test copies, and its only commit. */
+let original = "";
+let first = "";
+
+function createOriginal() {
+  original = fs.mkdtempSync(path.join(tmpdir(), "module-cache-"));
+  const at = (name) => path.join(original, name);
+  const { git, commit } = repositoryAt(original);
+  git("init", "-qb", "main", "--template=");
+  fs.writeFileSync(at("run.sh"), "one\r\ntwo\r\n", { mode: 0o755 });
+  fs.symlinkSync("run.sh", at(".link"));
+  fs.mkdirSync(at(".hg"));
+  fs.writeFileSync(at(".hg/committed"), "");
+  first = commit("first");
+  return () => fs.rmSync(original, { recursive: true });
+}
 
 /** A repository with the tag `v1`, and a cache. `install` is one `init` of a new root. */
 function setUp() {
   const top = fs.mkdtempSync(path.join(tmpdir(), "module-cache-"));
   onTestFinished(() => fs.rmSync(top, { recursive: true }));
   const at = (...parts) => path.join(top, ...parts);
-  const git = (...words) =>
-    execFileSync("git", ["-C", at("repository"), "-c", "user.name=t", "-c", "user.email=t@example.com", ...words])
-      .toString()
-      .trim();
-  const commit = (text) => {
-    fs.writeFileSync(at("repository/main.tf"), text);
-    git("add", ".");
-    git("commit", "-qm", text);
-    git("tag", "-fam", "release", "v1");
-    return git("rev-parse", "HEAD");
-  };
-  fs.mkdirSync(at("repository"));
-  git("init", "-qb", "main");
-  fs.writeFileSync(at("repository/run.sh"), "one\r\ntwo\r\n", { mode: 0o755 });
-  fs.symlinkSync("run.sh", at("repository/.link"));
-  fs.mkdirSync(at("repository/.hg"));
-  fs.writeFileSync(at("repository/.hg/committed"), "");
-  const first = commit("first");
+  fs.cpSync(original, at("repository"), { recursive: true, verbatimSymlinks: true });
+  const { git, commit } = repositoryAt(at("repository"));
   const env = { ...process.env, LANDFORM_MODULE_CACHE_DIR: at("cache") };
   const logged = [];
   const log = { debug: (line) => logged.push(line) };
@@ -72,7 +89,6 @@ function setUp() {
     env,
     git,
     commit,
-    first,
     logged,
     sources,
     install,
@@ -83,6 +99,8 @@ function setUp() {
 }
 
 describe.skipIf(process.platform === "win32")("the module cache", () => {
+  beforeAll(createOriginal);
+
   it.each(["", "?ref=v1", "?ref=main", "?ref=v1&depth=1"])("follows the name in %j", async (query) => {
     const { url, install, commit } = setUp();
     expect(await install(url + query)).toMatchObject({ text: "first", isClone: true });
@@ -92,7 +110,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
   });
 
   it.each([40, 8])("needs no repository for a commit of %i digits", async (length) => {
-    const { url, install, first, removeRepository } = setUp();
+    const { url, install, removeRepository } = setUp();
     const address = `${url}?ref=${first.slice(0, length)}`;
     fs.appendFileSync(`${(await install(address)).directory}/main.tf`, " edited");
     removeRepository();
@@ -127,7 +145,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
   });
 
   it("gives a lock the content that a download has, and only that", async () => {
-    const { url, install, first, commit, removeRepository } = setUp();
+    const { url, install, commit, removeRepository } = setUp();
     const { hash, files } = (await install(`${url}?ref=v1`, {})).content;
     expect((await install(`${url}?ref=v1`, {})).content).toEqual({ hash, files, commit: first, isBranch: false });
     commit("second");
@@ -149,7 +167,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
   });
 
   it.each(["address", "registry"])("finds a locked commit by its %s, although another has its hash", async (way) => {
-    const { url, install, sources, at, git, first, removeRepository } = setUp();
+    const { url, install, sources, at, git, removeRepository } = setUp();
     const module = { hostname: "example.com", namespace: "a", name: "b", targetSystem: "c" };
     const release = { module, version: "1.0.0" };
     await sources().fetchRelease(release, { kind: "indirect", source: { address: url, subdirectory: "" } }, at("a/m"));
@@ -184,7 +202,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
   });
 
   it("logs the reason for each miss, and no hit", async () => {
-    const { url, install, commit, first, logged, removeRepository } = setUp();
+    const { url, install, commit, logged, removeRepository } = setUp();
     await install(`${url}?ref=v1`);
     await install(`${url}?ref=v1`);
     const second = commit("second");
@@ -228,7 +246,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
     { damage: "an added file", ending: "main.tf", edit: (file) => fs.writeFileSync(`${file}.json`, "{}") },
     { damage: "cut records", ending: ".record", edit: (file) => fs.truncateSync(file, 80) },
   ])("replaces an entry with $damage", async ({ ending, edit }) => {
-    const { url, install, first, cachedFiles } = setUp();
+    const { url, install, cachedFiles } = setUp();
     await install(`${url}?ref=${first}`);
     for (const file of cachedFiles().filter((each) => each.endsWith(ending))) edit(file);
     expect(await install(`${url}?ref=${first}`)).toMatchObject({ text: "first", isClone: true });
@@ -249,7 +267,7 @@ describe.skipIf(process.platform === "win32")("the module cache", () => {
   });
 
   it("deletes its own entries after 30 days without use", async () => {
-    const { url, install, first, commit, at, cachedFiles } = setUp();
+    const { url, install, commit, at, cachedFiles } = setUp();
     await install(`${url}?ref=${first}`);
     await install(`${url}?ref=${commit("second")}`);
     const folder = at("cache/landform-modules-v1");
