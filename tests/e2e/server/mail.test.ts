@@ -115,7 +115,9 @@ describe.skipIf(!havePostgres)(`notifications by e-mail (${withoutPostgres})`, (
     const { port, messages, close } = await startMailServer();
     onTestFinished(close);
     const flags = [`-smtp-url=smtp://landform@127.0.0.1:${port}`, "-smtp-from=Landform <landform@example.test>"];
-    const server = new RunServer([...flags, "-pass-env=LANDFORM_*"], { LANDFORM_SMTP_PASSWORD: password });
+    const server = new RunServer([...flags, "-run-as=self", "-pass-env=LANDFORM_*"], {
+      LANDFORM_SMTP_PASSWORD: password,
+    });
     await server.start();
     onTestFinished(() => server.remove());
     const workspace = await server.workspace();

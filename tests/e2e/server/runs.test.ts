@@ -9,10 +9,11 @@ import { gzipSync } from "node:zlib";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { lostFile, volumeWithFile } from "../../support/lost-file.js";
 import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { sandbox } from "../../support/sandbox.js";
 import { isOnPath, listen } from "../../support/servers/loopback.mjs";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { sharedDirectory } from "../../support/shared-directory.js";
-import { storeState } from "./store-state.js";
+import { storeApplied, storeState } from "./store-state.js";
 
 const item = (name: string, body = "") => `resource "terraform_data" "${name}" {\n${body}\n}\n`;
 const exec = (command: string) => `provisioner "local-exec" { command = ${JSON.stringify(command)} }`;
@@ -35,7 +36,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const [workspace, world] = [await server.workspace({ name: "losing" }), sharedDirectory()];
     const headers = { Cookie: await server.signIn(server.token) };
     const main = volumeWithFile(`${world.path}/note`);
-    await server.apply(workspace, main);
+    await storeApplied(server, workspace, sandbox({ "main.tf": main }));
     const id = await server.startRun(workspace, main, {
       "auto-apply": true,
       "replace-addrs": ["terraform_data.volume"],
@@ -74,7 +75,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const headers = { Cookie: await server.signIn(server.token) };
     const page = async (route: string) => (await server.send("GET", `/app/default${route}`, { headers })).text;
     const main = { "main.tf": volumeWithFile(`${world.path}/note`), "landform.hcl": "exact = true" };
-    await server.apply(workspace, main);
+    await storeApplied(server, workspace, sandbox(main));
     const id = await server.apply(workspace, main, { "replace-addrs": ["terraform_data.volume"] });
     const { drift } = (await server.api("GET", `/workspaces/${workspace.id}`)).attributes;
     expect(drift).toMatchObject({ status: "drifted", "run-id": id, addresses: lostFile.addresses });
@@ -245,65 +246,73 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     },
   );
 
-  it("keeps sensitive values out of logs, views, answers and the database", async () => {
-    const workspace = await server.workspace();
+  describe("an apply with secrets, which looks around", () => {
     const [password, key, literal] = ["correct-horse-battery", "AKIA-not-a-real-key", "only-in-the-configuration"];
-    const variable = await setVariable(workspace, { key: "password", value: password, sensitive: true });
-    await setVariable(workspace, { key: "CLOUD_KEY", value: key, category: "env", sensitive: true });
     const long = "a long text ".repeat(100);
-    const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}", "${long}"]\n${exec("echo $CLOUD_KEY")}`)}`;
-    const run = await server.apply(workspace, main);
-    const headers = { Cookie: await server.signIn(server.token) };
-    const pages = ["variables", `runs/${run}/plan`].map((page) =>
-      server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }),
-    );
-    const documents = [
-      `/workspaces/${workspace.id}/vars`,
-      `/plans/${run}/json-output-redacted`,
-      `/plans/${run}/json-output`,
-    ];
-    const answers = await Promise.all([
-      ...pages,
-      ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token })),
-    ]);
-    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200, 200]);
-    expect(JSON.parse(answers[4].text).resource_changes[0].change.after.input[2]).toBe(long);
-    const shown = [
-      await server.log(run, "plan"),
-      await server.log(run, "apply"),
-      server.output,
-      ...answers.map(({ text }) => text),
-    ].join();
-    expect(shown).toContain(literal);
-    expect([password, key, server.token].filter((secret) => shown.includes(secret))).toEqual([]);
-    await expect(
-      server.api("PATCH", `/workspaces/${workspace.id}/vars/${variable.id}`, resource({ sensitive: false })),
-    ).rejects.toThrow("422");
+    let workspace: { id: string; name: string };
+    let variable: { id: string };
+    let run: string;
 
-    const dump =
-      server.sql(`SELECT query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), true, true, '')
+    beforeAll(async () => {
+      workspace = await server.workspace();
+      variable = await setVariable(workspace, { key: "password", value: password, sensitive: true });
+      await setVariable(workspace, { key: "CLOUD_KEY", value: key, category: "env", sensitive: true });
+      const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}", "${long}"]\n${exec("echo $CLOUD_KEY")}`)}`;
+      const look = `echo user $(id -u) in $PWD.; env; cat /proc/${server.workerPid}/environ ${server.directory}/server-key; ls ../../..; true`;
+      run = await server.apply(workspace, main + item("b", exec(look)));
+    });
+
+    it("keeps sensitive values out of logs, views, answers and the database", async () => {
+      const headers = { Cookie: await server.signIn(server.token) };
+      const pages = ["variables", `runs/${run}/plan`].map((page) =>
+        server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }),
+      );
+      const documents = [
+        `/workspaces/${workspace.id}/vars`,
+        `/plans/${run}/json-output-redacted`,
+        `/plans/${run}/json-output`,
+      ];
+      const answers = await Promise.all([
+        ...pages,
+        ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token })),
+      ]);
+      expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200, 200]);
+      expect(JSON.parse(answers[4].text).resource_changes[0].change.after.input[2]).toBe(long);
+      const shown = [
+        await server.log(run, "plan"),
+        await server.log(run, "apply"),
+        server.output,
+        ...answers.map(({ text }) => text),
+      ].join();
+      expect(shown).toContain(literal);
+      expect([password, key, server.token].filter((secret) => shown.includes(secret))).toEqual([]);
+      await expect(
+        server.api("PATCH", `/workspaces/${workspace.id}/vars/${variable.id}`, resource({ sensitive: false })),
+      ).rejects.toThrow("422");
+
+      const dump =
+        server.sql(`SELECT query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), true, true, '')
       FROM pg_tables WHERE schemaname IN ('public', 'dbos')`);
-    expect(dump).toContain(workspace.name);
-    const spellings = [password, key, literal, server.token].flatMap((secret) => [
-      secret,
-      Buffer.from(secret).toString("hex"),
-    ]);
-    expect([...spellings, "\\x1f8b08"].filter((secret) => dump.includes(secret))).toEqual([]);
-  });
+      expect(dump).toContain(workspace.name);
+      const spellings = [password, key, literal, server.token].flatMap((secret) => [
+        secret,
+        Buffer.from(secret).toString("hex"),
+      ]);
+      expect([...spellings, "\\x1f8b08"].filter((secret) => dump.includes(secret))).toEqual([]);
+    });
 
-  it("gives a run its own user and directory, and none of the server's secrets", async ({ skip }) => {
-    const look = `echo user $(id -u) in $PWD.; env; cat /proc/${server.workerPid}/environ ${server.directory}/server-key; ls ../../..; true`;
-    const run = await server.apply(await server.workspace(), item("a", exec(look)));
-    const log = await server.log(run, "apply");
-    const [, uid, directory] = /: user (\d+) in (\S+)\.\n/.exec(log);
-    await until(() => !existsSync(directory));
-    expect(log).not.toMatch(/: LANDFORM_(DATABASE_URL|SERVER_KEYS)=/);
-    skip(
-      server.output.includes("runs execute as this user"),
-      "another user needs root, and a checkout that everybody can read",
-    );
-    expect(Number(uid)).toBeGreaterThanOrEqual(50_000);
-    expect(log.match(/Permission denied/g)).toHaveLength(3);
+    it("gives a run its own user and directory, and none of the server's secrets", async ({ skip }) => {
+      const log = await server.log(run, "apply");
+      const [, uid, directory] = /: user (\d+) in (\S+)\.\n/.exec(log);
+      await until(() => !existsSync(directory));
+      expect(log).not.toMatch(/: LANDFORM_(DATABASE_URL|SERVER_KEYS)=/);
+      skip(
+        server.output.includes("runs execute as this user"),
+        "another user needs root, and a checkout that everybody can read",
+      );
+      expect(Number(uid)).toBeGreaterThanOrEqual(50_000);
+      expect(log.match(/Permission denied/g)).toHaveLength(3);
+    });
   });
 
   it("lets a run read only the states that are shared", async () => {
