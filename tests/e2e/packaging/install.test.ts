@@ -146,9 +146,14 @@ const hasGo = isOnPath("go");
 const goEnv = (name: string) => execFileSync("go", ["env", name], { encoding: "utf8" }).trim();
 const git = (cwd: string, ...argv: string[]) => execFileSync("git", argv, { cwd, encoding: "utf8" }).trim();
 
+/** The bundler chooses the names of these. */
+const chunks = /chunks|\..*\.cjs$/;
+const unusedBundles = /^(all-roots|lint|lsp|manage|operate|plan|serve|unit|validate|vendor)\d*\.(.+\.)?(cjs|br)$/;
+
 /**
  * A repository for npm to clone, with our manifest and scripts. The test is about what npm does around the build. So that
- * only copies ours, and one workspace and the bundler stand for all others.
+ * only copies ours, and one workspace and the bundler stand for all others. npm spends time on each file and byte, so the
+ * bundles that the test does not run are empty, and their chunks are left out.
  */
 function gitUrl(): string {
   const clone = mkdtempSync(path.join(scratch, "clone-"));
@@ -175,8 +180,15 @@ function gitUrl(): string {
   npm(clone, "install", "--package-lock-only", "--ignore-scripts");
   const build = `
     import "rolldown";
-    import { cpSync } from "node:fs";
-    cpSync(${JSON.stringify(path.join(root, "dist"))}, "dist", { recursive: true, filter: (file) => !file.endsWith("code-cache") });`;
+    import { cpSync, writeFileSync } from "node:fs";
+    import { basename } from "node:path";
+    function filter(file, copy) {
+      const name = basename(file);
+      const isUnused = ${unusedBundles}.test(name);
+      if (isUnused && !${chunks}.test(name)) writeFileSync(copy, "");
+      return !isUnused && name !== "code-cache" && name !== "release";
+    }
+    cpSync(${JSON.stringify(path.join(root, "dist"))}, "dist", { recursive: true, filter });`;
   writeFileSync(path.join(clone, "scripts", "build.ts"), build);
   git(clone, "init", "--quiet");
   git(clone, "add", ".");
@@ -228,8 +240,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
 
 it("installs from a Git URL, with -g", { timeout: 900_000 }, () => {
   const other = install(gitUrl(), true);
-  // The bundler chooses the names of the chunks.
-  const named = (files: string[]) => files.filter((file) => !/chunks|\..*\.cjs$/.test(file));
+  const named = (files: string[]) => files.filter((file) => !chunks.test(file));
   expect(named(other.files)).toEqual(named(installed.files));
   expectLibraryAndCommand(other);
 });
