@@ -6,6 +6,16 @@ import { freePorts } from "./ports.mjs";
 
 export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");
 
+const quickGo = { GOGC: "400", GOMAXPROCS: "1" };
+
+/** Each API lengthens the server's start, and the OpenAPI document that providers parse. */
+const unusedApis = ["admissionregistration", "certificates", "events", "node", "resource", "storage"];
+/** The server would wait for those APIs on behalf of these plugins. */
+const unusedPlugins = [
+  ...["ClusterTrustBundleAttest", "DefaultStorageClass", "PersistentVolumeClaimResize", "RuntimeClass"],
+  ...["MutatingAdmissionPolicy", "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy", "ValidatingAdmissionWebhook"],
+];
+
 /**
  * `kube-apiserver` on `etcd`. The token `admin` may do everything. The token `limited` and the client certificate
  * belong to the user `limited`, who has no role at first.
@@ -35,6 +45,7 @@ export async function startKubernetes() {
       `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
     ],
     async () => (await fetch(`${etcd}/health`)).ok,
+    quickGo,
   );
   const stopApi = await startProgram(
     [
@@ -56,10 +67,12 @@ export async function startKubernetes() {
       "--service-cluster-ip-range=10.0.0.0/24",
       "--watch-cache=false",
       "--enable-priority-and-fairness=false",
+      `--runtime-config=${unusedApis.map((name) => `${name}.k8s.io/v1=false`).join()}`,
+      `--disable-admission-plugins=${unusedPlugins.join()}`,
     ],
     async () =>
       (await api("GET", "/readyz")).status === 200 && (await api("GET", "/api/v1/namespaces/default")).status === 200,
-    { GOGC: "400" },
+    quickGo,
   );
 
   const kubeconfig = file(
