@@ -10,8 +10,8 @@ import { ZipFile } from "yazl";
 import { removeDirectory } from "../support/directories.mjs";
 import { haveTerraform } from "../support/sandbox.js";
 import { type MotoServer, startMoto } from "../support/servers/moto.mjs";
-import { awsExecutable, haveAws, providerMirror } from "./real-services.js";
-import { type RunningProvider, startProvider } from "./running-provider.js";
+import { haveAws, providerMirror } from "./real-services.js";
+import { type RunningProviders, startProviders } from "./running-provider.js";
 import { type Tool, toolIn } from "./tools.js";
 
 const configuration = path.join(path.dirname(fileURLToPath(import.meta.url)), "aws-stack");
@@ -26,7 +26,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
   () => {
     const directory = mkdtempSync(path.join(tmpdir(), "landform-aws-"));
     let moto: MotoServer;
-    let theirProvider: RunningProvider;
+    let theirProvider: RunningProviders;
     let ours: Tool;
     let theirs: Tool;
 
@@ -38,7 +38,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
         AWS_ENDPOINT_URL: moto.url,
         XDG_CACHE_HOME: path.join(directory, "cache"),
       };
-      theirProvider = await startProvider(awsExecutable, env);
+      theirProvider = await startProviders(providerMirror, ["aws"], env);
       ours = toolIn(path.join(directory, "ours"), "landform", env);
       theirs = toolIn(path.join(directory, "theirs"), "terraform", { ...env, ...theirProvider.env });
       for (const tool of [ours, theirs]) await writeStack(tool.directory);

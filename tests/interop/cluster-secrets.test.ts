@@ -1,6 +1,6 @@
 // @module-tag long
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,8 @@ import { removeDirectory } from "../support/directories.mjs";
 import { runCommand } from "../support/sandbox.js";
 import { haveKubernetes, startKubernetes } from "../support/servers/kubernetes.mjs";
 import { haveVault, startVault } from "../support/servers/vault.mjs";
-import { overridingConfig, providerMirror } from "./real-services.js";
+import { providerMirror } from "./real-services.js";
+import { type RunningProviders, startProviders } from "./running-provider.js";
 import { quickGo, type Tool, toolIn } from "./tools.js";
 
 const configuration = path.join(path.dirname(fileURLToPath(import.meta.url)), "cluster-stack");
@@ -35,10 +36,13 @@ describe.skipIf(!haveKubernetes || !haveVault || !haveProviders || !haveNewerTer
     const [ownDirectory, theirDirectory] = [path.join(directory, "ours"), path.join(directory, "theirs")];
     let servers: { close(): void }[] = [];
     let env: Record<string, string>;
+    let running: RunningProviders;
     let theirs: Tool;
 
     async function ours(...argv: string[]): Promise<string> {
-      const { code, stdout, stderr } = await runCommand(ownDirectory, argv, { env });
+      // `show` asks the providers only for their schemas, so it need not start its own.
+      const attached = argv[0] === "show" && running.env;
+      const { code, stdout, stderr } = await runCommand(ownDirectory, argv, { env: { ...env, ...attached } });
       expect(code, stderr).toBe(0);
       return stdout + stderr;
     }
@@ -57,9 +61,9 @@ describe.skipIf(!haveKubernetes || !haveVault || !haveProviders || !haveNewerTer
       theirs = toolIn(theirDirectory, "terraform-1.15", env);
       const init = ["init", `-plugin-dir=${providerMirror}`];
       await Promise.all([ours(...init), theirs.succeed(...init)]);
-      const overrides = path.join(directory, "overrides.tfrc");
-      writeFileSync(overrides, overridingConfig(providerMirror, providers));
-      theirs = toolIn(theirDirectory, "terraform-1.15", { ...env, TF_CLI_CONFIG_FILE: overrides });
+      running = await startProviders(providerMirror, providers, env, theirDirectory);
+      servers.push(running);
+      theirs = toolIn(theirDirectory, "terraform-1.15", { ...env, ...running.env });
     });
     afterAll(() => {
       for (const server of servers) server.close();

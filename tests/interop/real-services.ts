@@ -16,11 +16,18 @@ export const haveAws = existsSync(awsExecutable) && haveMoto;
 export const aws6Mirror = process.env.LANDFORM_AWS6_MIRROR ?? "LANDFORM_AWS6_MIRROR is not set";
 export const haveAws6 = existsSync(aws6Mirror) && haveMoto;
 
+function packageIn(mirror: string, provider: string): string {
+  const home = `${mirror}/registry.terraform.io/hashicorp/${provider}`;
+  return `${home}/${readdirSync(home)[0]}/linux_amd64`;
+}
+
+export function executableIn(mirror: string, provider: string): string {
+  const directory = packageIn(mirror, provider);
+  return `${directory}/${readdirSync(directory).find((name) => name.startsWith("terraform-provider-"))}`;
+}
+
 /** A CLI configuration with which Terraform takes providers from `mirror`, and does not hash them for each command. */
 export function overridingConfig(mirror: string, providers: readonly string[]): string {
-  const lines = providers.map((name) => {
-    const home = `${mirror}/registry.terraform.io/hashicorp/${name}`;
-    return `    "hashicorp/${name}" = "${home}/${readdirSync(home)[0]}/linux_amd64"\n`;
-  });
+  const lines = providers.map((name) => `    "hashicorp/${name}" = "${packageIn(mirror, name)}"\n`);
   return `provider_installation {\n  dev_overrides {\n${lines.join("")}  }\n}\n`;
 }

@@ -2,9 +2,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { createPluginProvider } from "@landform/provider-protocol";
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { platform } from "../../support/provider-mirror.js";
 import { providerMirror } from "../real-services.js";
+import { startProviders } from "../running-provider.js";
 import { createChoices } from "../schemas/choices.js";
 import { compareTests } from "./compare-tests.js";
 import { minimalConfig } from "./minimal-config.js";
@@ -33,7 +34,10 @@ describe.each(names ?? ["aws"])("a mock of the provider %s (needs that provider,
   it.for(compared)("applies like $dialect", async (reference, { skip }) => {
     skip(!isInstalled || !reference.isInstalled);
     const files = filesFor(name, configs, directory);
-    const env = { TF_CLI_CONFIG_FILE: "cli.tfrc" };
+    // Not every provider of a longer run can be started beforehand.
+    const running = await startProviders(providerMirror, names === undefined ? [name] : []);
+    onTestFinished(running.close);
+    const env = { TF_CLI_CONFIG_FILE: "cli.tfrc", ...running.env };
     const { theirs, differences } = await compareTests(name, files, reference, [], env);
     expect(differences.slice(0, 10)).toEqual([]);
     expect(Object.keys(theirs[`main.tftest.hcl/${runs.at(-1)}`].objects)).toHaveLength(configs.size);
