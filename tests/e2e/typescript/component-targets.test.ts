@@ -3,8 +3,11 @@ import { defineProvider, defineResource } from "@landform/provider-sdk";
 import { open } from "landform";
 import { expect, it } from "vitest";
 import { compareSeed } from "../../oracles/components/compare.mjs";
-import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { haveTerraform } from "../../support/sandbox.js";
+import { warmSandboxes } from "./warm-sandbox.js";
 import { withProject } from "./with-project.js";
+
+const warmSandbox = warmSandboxes();
 
 const program = (code) => `import { component, module, moved, resource } from "landform/config";
   const thing = (name, args = {}) => resource("terraform_data", name, args);
@@ -15,7 +18,7 @@ const members = ["terraform_data.api_db_disk", "terraform_data.api_table"];
 const others = ["terraform_data.api_key", "terraform_data.api_v2_table"];
 
 function project(files = { "main.tf.ts": program(api + neighbours) }) {
-  const box = sandbox(files);
+  const box = warmSandbox(files);
   const run = async (line, code = 0) => {
     const result = await box.run([...line.split(" ").slice(0, 1), "-no-color", ...line.split(" ").slice(1)]);
     const text = (result.stdout + result.stderr).replace(/\s+/g, " ");
@@ -30,7 +33,7 @@ function project(files = { "main.tf.ts": program(api + neighbours) }) {
 }
 
 it.each([1, 2, 3])("plans what the list of a component's addresses plans, for seed %i", async (seed) => {
-  const results = await compareSeed(seed, sandbox({}), 1);
+  const results = await compareSeed(seed, warmSandbox({}), 1);
   expect(results).toHaveLength(2);
   for (const { option, got, want } of results) expect(got, option).toEqual(want);
 });

@@ -1,6 +1,8 @@
 // @module-tag long
 import { expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { warmSandboxes } from "./warm-sandbox.js";
+
+const warmSandbox = warmSandboxes();
 
 const program = (code) => `import { component, each, module, moved, resource } from "landform/config";
   const password = (name = "password", more = {}) => resource("random_password", name, { length: 20, ...more });
@@ -19,10 +21,10 @@ const files = {
 const call = (from, to) => `moved({ from: "${from}", to: "${to}" });`;
 
 async function edited(before, after, file = "main.tf.ts", others = {}) {
-  const box = sandbox({ ...files, ...others, [file]: before });
+  const box = warmSandbox({ ...files, ...others, [file]: before });
   const run = async (...args) => {
-    const { stdout, stderr } = await box.run([...args, "-no-color"]);
-    expect(stderr).toBe("");
+    const { code, stdout, stderr } = await box.run([...args, "-no-color"]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     return stdout;
   };
   await run("init");
