@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { open, openAll } from "landform";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 /** A Stack whose one component writes the file `out/NAME`. */
 const stack = (directory, deployments) => ({
@@ -42,7 +42,7 @@ const deployment = (name, more = "", inputs = `name = "${name}"`) =>
 const local = (label, more = "") => `root "${label}" {\n  backend = "local"\n  ${more}\n}\n`;
 
 function repository(files) {
-  const box = sandbox({
+  const box = inProcessSandbox({
     "landform.roots.hcl": local("shop"),
     ".gitignore": ".terraform*\n*.tfstate*\nout\n",
     ...files,

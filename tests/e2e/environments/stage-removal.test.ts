@@ -6,14 +6,14 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 import { filesOf, shellIn } from "../manual/shell.js";
 
 const guide = "docs/guides/previews.md";
 const resource = 'resource "terraform_data" "a" {}\n';
 
 function project(files) {
-  const box = sandbox(files);
+  const box = inProcessSandbox(files);
   const run = async (line, code = 0) => {
     const result = await box.run(line.split(" "), { env: { NO_COLOR: "1", TF_VAR_mail_key: "k" } });
     const text = (result.stdout + result.stderr).replaceAll(/[\s│]+/g, " ");
@@ -63,7 +63,7 @@ it("destroys a stage after a move to a root without stages", async () => {
 });
 
 it("finds a stage's objects after its root is renamed", async () => {
-  const states = sandbox({}).directory;
+  const states = inProcessSandbox({}).directory;
   const main = (name) =>
     `terraform {\n backend "local" { workspace_dir = ${JSON.stringify(path.join(states, name))} }\n}\n${resource}`;
   const roots = 'root "*" {\n for_each = ["dev"]\n on_demand = ["pr-*"]\n workspace = each.key\n}\n';
@@ -83,7 +83,7 @@ it.each([
   { fate: "renamed with its key", block: 'moved {\n from = "app"\n to = "web"\n}', key: "app", left: false },
   { fate: "removed", block: 'removed {\n from = "app"\n destroy = true\n}', key: "web", left: true },
 ])("names the stages that a root leaves behind if it is $fate", async ({ block, key, left }) => {
-  const states = sandbox({}).directory;
+  const states = inProcessSandbox({}).directory;
   const main = (name) =>
     `terraform {\n backend "local" { workspace_dir = ${JSON.stringify(path.join(states, name))} }\n}\n${resource}`;
   const roots = 'root "*" {\n for_each = ["dev"]\n on_demand = ["pr-*"]\n workspace = each.key\n}\n';

@@ -1,13 +1,13 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const data = (name: string, input: string, more = "") =>
   `resource "terraform_data" "${name}" {\n  input = ${input}\n  ${more}\n}\n`;
 
 /** Applies each text as main.tf in turn. The state after the Nth is also the file N.json. */
 async function applied(texts: readonly string[], files = {}, dialect?: "tofu") {
-  const box = sandbox(files);
+  const box = inProcessSandbox(files);
   const run = (line: string, options = {}) => box.run([...line.split(" "), "-no-color"], { dialect, ...options });
   for (const [index, text] of texts.entries()) {
     box.write({ "main.tf": text });
@@ -102,7 +102,7 @@ describe("a local state", () => {
       ["state history a", "Invalid address"],
     ])
       expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(want) });
-    expect((await sandbox({}).run(["state", "history"])).stderr).toContain("No state file was found!");
+    expect((await inProcessSandbox({}).run(["state", "history"])).stderr).toContain("No state file was found!");
   });
 
   it("names the files of another workspace by paths that compare and restore the same version", async () => {
