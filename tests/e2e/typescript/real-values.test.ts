@@ -4,7 +4,10 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { librarySandbox, runProgram } from "../../support/library-program.js";
 import { sandbox } from "../../support/sandbox.js";
+import { warmSandboxes } from "./warm-sandbox.js";
 import { failureOf } from "./with-project.js";
+
+const warmSandbox = warmSandboxes();
 
 const imports = `import { asset, assets, component, compute, count, each, expr, known, map, output, ref, removed, resource, t, terraform, variable } from "landform/config";\n`;
 const apply = ["apply", "-auto-approve"];
@@ -44,7 +47,7 @@ describe("known", () => {
   it("gives each run of a test its own variables", async () => {
     const runOf = (stage, want) =>
       `run "${stage}" {\n variables {\n stage = "${stage}"\n }\n assert {\n condition = output.all == "${want}"\n error_message = "no"\n }\n}\n`;
-    const box = sandbox({
+    const box = warmSandbox({
       "main.tf.ts": `${imports}const stage = known(variable("stage", { type: t.string }));
         const size = known(variable("size", { type: t.number }));
         output("all", stage === "prod" ? resource("terraform_data", "guard", { input: \`x\${size + 1}\` }).output : stage);`,
@@ -143,7 +146,7 @@ it.each([
 
 describe("what a program takes for granted", () => {
   it("does not keep a partial destroy from being finished", async () => {
-    const box = sandbox({
+    const box = warmSandbox({
       "main.tf": 'provider "random" {}',
       "main.tf.ts": `${imports}void (resource("random_pet", "a", { for_each: ["x", "y"] }).y.id != null);`,
     });
@@ -275,7 +278,7 @@ it.each([
   ["main.tf.mts", { code: 0, text: expect.stringContaining("a = 1") }],
   ["main.tf.js", fails("only *.tf.ts files are run")],
 ])("runs or refuses %s", async (name, want) => {
-  expect(await run(sandbox({ [name]: `${imports}output("a", 1);` }), ["plan"])).toEqual(want);
+  expect(await run(warmSandbox({ [name]: `${imports}output("a", 1);` }), ["plan"])).toEqual(want);
 });
 
 it("reads the state although the program fails", async () => {
@@ -286,7 +289,7 @@ it("reads the state although the program fails", async () => {
 });
 
 it("links roots through a template with a variable", async () => {
-  const box = sandbox({
+  const box = warmSandbox({
     "net/main.tf": 'output "id" { value = "n1" }',
     "app/main.tf.ts": `import { data, output, variable } from "landform/config";
       const path = \`../\${variable("upstream", { default: "net" })}/terraform.tfstate\`;
@@ -305,7 +308,7 @@ describe("a program that fails", () => {
     `${declared} const = 1;`,
   ])("does not stop init and types, or drop a locked provider: %s", async (source) => {
     const lock = 'provider "registry.opentofu.org/hashicorp/random" {\n  version = "3.7.2"\n}\n';
-    const box = sandbox({ ...files, "main.tf.ts": source });
+    const box = warmSandbox({ ...files, "main.tf.ts": source });
     const warned = { code: 0, text: expect.stringContaining("not run to its end") };
     expect([await run(box, ["init"]), await box.run(["types"])]).toMatchObject([warned, { code: 0 }]);
     expect(await run(box, ["plan"])).toMatchObject({ code: 1 });
@@ -315,7 +318,7 @@ describe("a program that fails", () => {
   });
 
   it("stops init, but not types, before it has declared its backend", async () => {
-    const box = sandbox({ "main.tf.ts": `${imports}JSON.parse("{"); terraform({ backend: { local: {} } });` });
+    const box = warmSandbox({ "main.tf.ts": `${imports}JSON.parse("{"); terraform({ backend: { local: {} } });` });
     expect([await box.run(["init"]), await box.run(["types"])]).toMatchObject([{ code: 1 }, { code: 0 }]);
   });
 });
