@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { haveTerraform, haveTofu, landform, sandbox } from "../../support/sandbox.js";
+import { haveTerraform, haveTofu, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { toolIn } from "../../support/shared-state.js";
 
@@ -11,7 +11,8 @@ const clients = [
   { name: "terraform", program: "terraform", isInstalled: haveTerraform, product: "Terraform" },
   { name: "terraform-15", program: newerTerraform, isInstalled: haveNewerTerraform(), product: "Terraform" },
   { name: "tofu", program: "tofu", isInstalled: haveTofu, product: "OpenTofu" },
-  { name: "landform", program: landform, isInstalled: true, product: "OpenTofu" },
+  // A command gets a process of its own if it has input.
+  { name: "landform", program: undefined, isInstalled: true, product: "OpenTofu" },
 ];
 
 const cloud = (workspaces: string) => `terraform {\n cloud {\n workspaces { ${workspaces} }\n }\n}\n`;
@@ -30,7 +31,7 @@ output "password" {
 const files = { "main.tf": main, "item/main.tf": 'resource "terraform_data" "this" {}' };
 
 describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
 
   it.skipIf(!haveTerraform).for(["local", "remote"])(
     "a freeze stops applies with %s execution (needs terraform)",

@@ -41,7 +41,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
 
   beforeAll(async () => {
     provider = await startIdentityProvider(groups);
-    const flags = [`-oidc-issuer=${provider.issuer}`, "-oidc-client-id=landform"];
+    const flags = ["-run-as=self", `-oidc-issuer=${provider.issuer}`, "-oidc-client-id=landform"];
     server = new RunServer(flags, { LANDFORM_OIDC_CLIENT_SECRET: "client-secret" });
     await server.start();
     provider.serve(`${server.url}/sso/callback`);

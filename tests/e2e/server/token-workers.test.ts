@@ -20,7 +20,7 @@ import { startWorkerNetwork } from "./worker-network.js";
 const oneObject = 'resource "terraform_data" "a" {}';
 
 describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
 
   async function newToken(poolId) {
     const route = `/agent-pools/${poolId}/authentication-tokens`;

@@ -14,7 +14,7 @@ resource "terraform_data" "database" {
 `;
 
 describe.skipIf(!havePostgres)(`unattended applies (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
   const statusOf = async (id: string) => (await server.settled(id)).status;
   const decide = (id: string, decision: string) => server.api("POST", `/runs/${id}/actions/${decision}`);
 

@@ -10,7 +10,7 @@ const main = 'resource "terraform_data" "stamp" { input = timestamp() }';
 const anyId = /\b(run|sv|cv|grp)-[A-Za-z\d]{16}\b/;
 
 describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () => {
-  const server = useRunServer();
+  const server = useRunServer("-run-as=self");
   const deliveries = {};
   let shop: { id: string };
   let upstream: string;
