@@ -8,8 +8,8 @@ import {
   startProgress,
   updateProgress,
 } from "../../../packages/apps/server/src/store/run-progress.js";
-import { resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { haveTerraform, landform, sandbox } from "../../support/sandbox.js";
+import { asOwnUser, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const mirror = process.env.LANDFORM_TEST_MIRROR;
@@ -34,7 +34,7 @@ const encryption = `terraform {
 }`;
 
 describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () => {
-  const server = useRunServer();
+  const server = useRunServer(asOwnUser);
 
   /** A run that was ended by force while it created both databases. */
   async function interrupted(dialect: string, settings = "") {
@@ -49,7 +49,7 @@ describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () =
     return {
       workspace,
       page: async () => (await server.send("GET", `/app/default/${workspace.name}`, { headers })).text,
-      async client(line: string, program = landform) {
+      async client(line: string, program?: string) {
         const { code, stdout, stderr } = await box.run(line.split(" "), { program, env: server.env });
         expect(code, stdout + stderr).toBe(0);
         return stdout;

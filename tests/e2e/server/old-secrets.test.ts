@@ -1,7 +1,7 @@
 // @module-tag long
 import { beforeAll, describe, expect, it } from "vitest";
 import { haveBrowser, useBrowser } from "../../support/browser.js";
-import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { storeState } from "./store-state.js";
 import { Visitor } from "./visitor.js";
@@ -9,7 +9,7 @@ import { Visitor } from "./visitor.js";
 const keyOf = (line: string) => `-----BEGIN KEY-----\n${line}`;
 
 describe.skipIf(!havePostgres)(`texts that were sensitive (${withoutPostgres})`, () => {
-  const server = useRunServer("-keep-runs=30", "-keep-states=30");
+  const server = useRunServer(asOwnUser, "-keep-runs=30", "-keep-states=30");
   let cookie: string;
   let serial = 100;
   beforeAll(async () => {

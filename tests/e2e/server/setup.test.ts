@@ -3,8 +3,9 @@ import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
-import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { temporaryDirectory } from "../../support/directories.mjs";
+import { RunServer, resource, until, withoutPostgres } from "../../support/run-server.js";
 import { type RunOptions, sandbox } from "../../support/sandbox.js";
 import { freePort } from "../../support/servers/ports.mjs";
 import { havePostgres } from "../../support/servers/postgres.mjs";
@@ -46,7 +47,13 @@ it.each([
 });
 
 describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () => {
-  const server = useRunServer("-keep-states=30", "-keep-audit=90");
+  const server = new RunServer(["-keep-states=30", "-keep-audit=90"]);
+  beforeAll(() => {
+    // Unlike most tests' servers, this one starts from nothing.
+    server.directory = temporaryDirectory();
+    return server.start();
+  });
+  afterAll(() => server.remove());
 
   it("passes the flags for retention on to the workers", () => {
     const settings = server.sql("SELECT name, value FROM settings WHERE name LIKE 'kept-%' ORDER BY name");
