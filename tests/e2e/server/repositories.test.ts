@@ -122,7 +122,7 @@ describe.skipIf(!havePostgres || !haveGitea)("workspaces with a repository (need
   beforeAll(async () => {
     // Gitea delivers its webhooks only to a server that it trusts.
     vi.stubEnv("SSL_CERT_FILE", server.env.SSL_CERT_FILE);
-    gitea = await startGitea().finally(() => vi.unstubAllEnvs());
+    gitea = await startGitea({ usesOAuth: true }).finally(() => vi.unstubAllEnvs());
     bot = await gitea.createUser("bot", ["write:repository", "write:issue", "read:user"]);
     repository = await gitea.createRepository(gitea.admin, "infra", {
       "envs/prod/main.tf": root,
