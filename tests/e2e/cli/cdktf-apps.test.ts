@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const stack = (name) => JSON.stringify({ terraform: { backend: { local: {} } }, output: { code: { value: name } } });
 const manifest = (name) =>
@@ -50,7 +50,7 @@ it.each([
   { start: "infra/cdktf.out", flags: "", files: oldOutput, runs: 1, roots: ["stacks/shop"] },
   { start: shop, flags: "", files: oldOutput, runs: 1, roots: ["."] },
 ])("runs the app $runs times with $flags in case %#", async ({ start = ".", flags, files, runs, roots }) => {
-  const box = sandbox({ ...repository, ...files });
+  const box = inProcessSandbox({ ...repository, ...files });
   const result = await box.run([`-chdir=${start}`, "graph", "-all", "-json", ...flags.split(" ").filter(Boolean)]);
   expect(result).toMatchObject({ code: 0 });
   expect([
@@ -62,7 +62,7 @@ it.each([
 });
 
 it("applies the present code from above, and runs no app for a saved plan or a plain command", async () => {
-  const box = sandbox({ ...repository, ...oldOutput, ...rootsFile("") });
+  const box = inProcessSandbox({ ...repository, ...oldOutput, ...rootsFile("") });
   for (const command of ["init -all", "plan -all -out=saved", "apply -all saved", `-chdir=${shop} plan`])
     expect(await box.run(command.split(" "))).toMatchObject({ code: 0 });
   expect(runsOf(box)).toBe(2);
@@ -70,14 +70,14 @@ it("applies the present code from above, and runs no app for a saved plan or a p
 });
 
 it("runs no app for a saved plan without its stacks", async () => {
-  const box = sandbox({ ...repository, "dns/main.tf": 'output "o" { value = 1 }' });
+  const box = inProcessSandbox({ ...repository, "dns/main.tf": 'output "o" { value = 1 }' });
   for (const command of ["plan -all -root=dns -out=saved", "apply -all saved"])
     expect(await box.run(command.split(" "))).toMatchObject({ code: 0 });
   expect(runsOf(box)).toBe(0);
 });
 
 it("compares no stacks of an earlier run", async () => {
-  const box = sandbox({ ...repository, ...oldOutput, "infra/cdktf.json": '{ "app": "exit 1" }' });
+  const box = inProcessSandbox({ ...repository, ...oldOutput, "infra/cdktf.json": '{ "app": "exit 1" }' });
   expect(await box.run(["compare", "-all"])).toMatchObject({
     code: 1,
     stderr: expect.stringContaining("Failed to synthesize the stacks"),

@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { configurations } from "../../conformance/differential/configurations.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
-import { type Sandbox, sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
+import type { Sandbox } from "../../support/sandbox.js";
 import { withoutExplanations } from "../../support/without-explanations.js";
 
 const provider = 'provider["terraform.io/builtin/terraform"]';
@@ -167,7 +168,7 @@ const drawings = [
 
 describe.skipIf(!haveSameTerraform())("graph like the real terraform's (needs terraform)", () => {
   it.each(drawings)("draws $name", async ({ name, files, argvs }) => {
-    const box = sandbox(files);
+    const box = inProcessSandbox(files);
     if (name !== "circles") box.terraform(["init", "-input=false"]);
     for (const argv of argvs) await compare(box, argv);
   });
@@ -176,7 +177,7 @@ describe.skipIf(!haveSameTerraform())("graph like the real terraform's (needs te
     { name: "changes", argv: [] },
     { name: "a destruction", argv: ["-destroy"] },
   ])("draws a saved plan of $name", async ({ argv }) => {
-    const box = sandbox(changes);
+    const box = inProcessSandbox(changes);
     for (const command of [["init"], ["plan", "-out=tfplan", ...argv]]) {
       const { code, stderr } = box.terraform([...command, "-input=false", "-no-color"]);
       expect(stderr).toBe("");
@@ -190,7 +191,7 @@ describe.skipIf(!haveSameTerraform())("graph like the real terraform's (needs te
     { argv: ["-type=nope", "-no-color"] },
     { argv: ["-type=validate", "-no-color"] },
   ])("refuses $argv", async ({ argv }) => {
-    const box = sandbox({ "main.tf": "locals {}\n" });
+    const box = inProcessSandbox({ "main.tf": "locals {}\n" });
     const { code, stderr } = box.terraform(["graph", ...argv]);
     const ours = await box.run(["graph", ...argv], { dialect: "terraform" });
     expect({ ...ours, stderr: withoutExplanations(ours.stderr).trim() }).toEqual({
@@ -215,7 +216,7 @@ function withoutNewKeys(text: string): string {
 }
 
 it("draws the steps of OpenTofu's plan by default", async () => {
-  const box = sandbox({ "main.tf": 'variable "v" {}\noutput "o" {\n  value = var.v\n}\n' });
+  const box = inProcessSandbox({ "main.tf": 'variable "v" {}\noutput "o" {\n  value = var.v\n}\n' });
   const { stdout } = await box.run(["graph"], { dialect: "tofu" });
   expect(stdout).toMatchInlineSnapshot(`
     "digraph {

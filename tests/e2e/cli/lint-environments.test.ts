@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const versions = 'terraform {\n  required_version = ">= 1.0"\n}\n';
 const size = `variable "size" {
@@ -29,7 +29,7 @@ async function findings(box, ...argv) {
 
 describe("lint and the environments of a root", () => {
   it("tries variable files in folders, and reports a mistake that they share once", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       ".git/HEAD": "",
       "app/main.tf": versions + size + pool,
       "app/common.auto.tfvars": "pool = { sopt = true }",
@@ -49,7 +49,7 @@ describe("lint and the environments of a root", () => {
   });
 
   it("tries the workspaces of a roots file", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "landform.roots.hcl": `root "app" {\n  for_each = toset(["dev", "prod", "prod2"])\n  workspace = each.key\n}\n`,
       "app/main.tf": `${versions}module "m" {\n  source = "../m"\n  size = terraform.workspace == "dev" ? 1 : 7\n}\n`,
       "m/main.tf": versions + size,
@@ -62,7 +62,7 @@ describe("lint and the environments of a root", () => {
 
   it("tries the inputs of units, without showing their secrets", async () => {
     const shared = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}';
-    const box = sandbox({
+    const box = inProcessSandbox({
       ".git/HEAD": "",
       "modules/app/main.tf": versions + size + pool,
       "live/root.hcl": `${generate("zones.tf", 'variable "zones" { type = list(string) }')}inputs = {\n  size = 7\n}\n`,
@@ -100,7 +100,7 @@ describe("lint and the environments of a root", () => {
       ["shared", including("pools", "inputs = { size = 1 }")],
       ["shared-required", including("sise", ""), 'live/sise.hcl: Did you mean "size"?'],
     ];
-    const box = sandbox({
+    const box = inProcessSandbox({
       ".git/HEAD": "",
       "modules/app/main.tf": versions + size + pool,
       "live/pools.hcl": "inputs = { pools = [] }",
@@ -123,7 +123,7 @@ describe("lint and the environments of a root", () => {
       "live/remote/terragrunt.hcl": 'terraform {\n  source = "git::https://example.test/m.git?ref=v1"\n}\n',
       "live/remote/own.tf": locals("z"),
     };
-    const box = sandbox({ ".git/HEAD": "", ...kept, "modules/app/main.tf": locals("a", "b", "c") });
+    const box = inProcessSandbox({ ".git/HEAD": "", ...kept, "modules/app/main.tf": locals("a", "b", "c") });
     expect(await findings(box, "", "-recursive", "-fix")).toEqual([]);
     expect(box.read("modules/app/main.tf")).toBe(locals("a", "b"));
     for (const [name, text] of Object.entries(kept)) expect(box.read(name)).toBe(text);
@@ -133,7 +133,9 @@ describe("lint and the environments of a root", () => {
 describe("lint and Terragrunt's files", () => {
   it("checks a repository that has only units", async () => {
     const remote = 'terraform { source = "tfr:///a/b/c?version=1.0.0" }\n';
-    const box = sandbox({ "live/a/terragrunt.hcl": `${remote}inputs = { a = { x = 1 }[get_env("KEY", "")] }` });
+    const box = inProcessSandbox({
+      "live/a/terragrunt.hcl": `${remote}inputs = { a = { x = 1 }[get_env("KEY", "")] }`,
+    });
     expect(await box.run(["lint", "-recursive"])).toMatchObject({ code: 0, stderr: "" });
     box.write({ "live/b/terragrunt.hcl": `${remote}inputs = { a = local.absent }` });
     const { code, stdout, stderr } = await box.run(["lint", "-recursive"]);
@@ -143,7 +145,7 @@ describe("lint and Terragrunt's files", () => {
   it("checks a template with the values of each place, also from a directory without modules", async () => {
     const placing = (values) =>
       `unit "app" {\n  source = "../../catalog/app"\n  path = "app"\n  values = ${values}\n}\n`;
-    const box = sandbox({
+    const box = inProcessSandbox({
       ".git/HEAD": "",
       "modules/app/main.tf": size,
       "catalog/app/terragrunt.hcl": 'terraform { source = "${get_repo_root()}/modules//app" }\ninputs = values\n',
@@ -162,7 +164,7 @@ it.each([
   { input: 'password = "hunter2-${values.owner}"', shows: false },
   { input: 'hidden = "hunter2-${values.owner}"', shows: false },
 ])("names the value that a stack does not set, unless the line is secret: $input", async ({ input, shows }) => {
-  const box = sandbox({
+  const box = inProcessSandbox({
     ".git/HEAD": "",
     "catalog/terragrunt.hcl": `inputs = {\n  ${input}\n}`,
     "catalog/main.tf": 'variable "owner" { default = "" }\nvariable "hidden" {\ndefault = ""\nsensitive = true\n}',

@@ -1,11 +1,11 @@
 // @module-tag long
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const thing = (input: string) => `resource "terraform_data" "a" {\n for_each = toset(["x:y"])\n input = ${input}\n}`;
 const plain = (name: string) => `terraform {\n backend "local" {}\n}\n${thing(`"in ${name}"`)}`;
 const address = 'terraform_data.a["x:y"]';
-const box = sandbox(
+const box = inProcessSandbox(
   {
     ".git/HEAD": "",
     "landform.roots.hcl": 'root "app" {\n for_each = ["dev", "prod"]\n workspace = each.key\n}',

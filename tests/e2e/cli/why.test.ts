@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const before = `
 variable "size" {
@@ -23,7 +23,7 @@ output "b" {
 
 describe("why", () => {
   it("sets apart the origins that it is not certain of", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "main.tf": `variable "a" { default = 1 }
 variable "b" { default = 2 }
 locals { l = [var.a, var.b] }
@@ -34,7 +34,7 @@ output "o" { value = sort(local.l)[0] }`,
   });
 
   it("tells what a change comes from, line by line", async () => {
-    const box = sandbox({ "main.tf": before });
+    const box = inProcessSandbox({ "main.tf": before });
     await box.run(["apply", "-auto-approve"]);
     box.write({ "main.tf": before.replace("default = 1", "default = 2") });
     const { code, stdout, stderr } = await box.run(["why", "terraform_data.b"]);
@@ -68,7 +68,7 @@ resource "terraform_data" "a" {
   count = 2
   input = { file = var.file.web.size, option = var.option, shell = var.shell, edited = var.edited, twice = var.shell }
 }`;
-    const box = sandbox();
+    const box = inProcessSandbox();
     const run = (n: number, ...argv: string[]) => {
       box.write({ "main.tf": main(n), "terraform.tfvars": `file = {\n  web = {\n    size = ${n}\n  }\n}\n` });
       return box.run([...argv, `-var=option=${n}`], { env: { TF_VAR_shell: `${n}` } });
@@ -126,7 +126,7 @@ data "local_file" "later" {
 }
 `,
     });
-    const box = sandbox(files("one"));
+    const box = inProcessSandbox(files("one"));
     await box.run(["init"]);
     await box.run(["apply", "-auto-approve"]);
     const changed = files("two");
@@ -162,7 +162,7 @@ data "local_file" "later" {
   });
 
   it("explains a saved plan, of either program", async () => {
-    const box = sandbox({ "main.tf": before });
+    const box = inProcessSandbox({ "main.tf": before });
     await box.run(["plan", "-out=plan"]);
     box.write({ "main.tf": "" });
     expect((await box.run(["why", "terraform_data.a", "plan"])).stdout).toMatchInlineSnapshot(`
@@ -201,7 +201,7 @@ output "id" {
 }
 `,
     });
-    const box = sandbox(files(1));
+    const box = inProcessSandbox(files(1));
     await box.run(["init"]);
     await box.run(["apply", "-auto-approve"]);
     box.write(files(2));
@@ -242,13 +242,13 @@ output "id" {
   });
 
   it("is part of plan where that is asked for", async () => {
-    const box = sandbox({ "main.tf": before });
+    const box = inProcessSandbox({ "main.tf": before });
     const { stdout } = await box.run(["plan", "-explain"]);
     expect(stdout).toContain("terraform_data.b will be created:\n  - the object does not exist yet\n");
   });
 
   it("adds one message for each change to the JSON output of plan", async () => {
-    const box = sandbox({ "main.tf": before });
+    const box = inProcessSandbox({ "main.tf": before });
     await box.run(["apply", "-auto-approve"]);
     const { stdout } = await box.run(["plan", "-explain", "-json", "-var=size=2"]);
     const messages = stdout
@@ -267,7 +267,7 @@ output "id" {
 
   it("never shows a secret", async () => {
     const secret = (text: string) => `resource "terraform_data" "s" {\n  input = sensitive("${text}")\n}\n`;
-    const box = sandbox({ "main.tf": secret("hush-1") });
+    const box = inProcessSandbox({ "main.tf": secret("hush-1") });
     await box.run(["apply", "-auto-approve"]);
     box.write({ "main.tf": secret("hush-2") });
     const { stdout } = await box.run(["why", "terraform_data.s"]);
@@ -294,7 +294,7 @@ output "o" {
         resource: { terraform_data: { [`c${n}`]: { input: `\${sensitive("hush")}` } } },
       }),
     });
-    const box = sandbox(files(1));
+    const box = inProcessSandbox(files(1));
     await box.run(["apply", "-auto-approve"]);
     box.write(files(2));
     const { stdout } = await box.run(["plan", "-explain", "-no-color"]);
@@ -305,7 +305,7 @@ output "o" {
   });
 
   it("does not take the other result of a conditional for the name of an argument", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "main.tf": `resource "terraform_data" "a" {}
 data "terraform_remote_state" "d" {
   backend   = "local"
@@ -343,12 +343,12 @@ data "terraform_remote_state" "d" {
       want: "d.tf.json:1  terraform_data.a.id",
     },
   ])("quotes a reference only if that is safe: inside $inside", async ({ files, want }) => {
-    const box = sandbox({ "main.tf": 'resource "terraform_data" "a" { input = { k = "x" } }', ...files });
+    const box = inProcessSandbox({ "main.tf": 'resource "terraform_data" "a" { input = { k = "x" } }', ...files });
     expect((await box.run(["why", "data.terraform_remote_state.d"])).stdout).toContain(` ${want}\n`);
   });
 
   it("finds an object by the address that it moves away from", async () => {
-    const box = sandbox({ "main.tf": 'resource "terraform_data" "old" {}' });
+    const box = inProcessSandbox({ "main.tf": 'resource "terraform_data" "old" {}' });
     await box.run(["apply", "-auto-approve"]);
     box.write({
       "main.tf": 'resource "terraform_data" "new" {}\nmoved {\nfrom = terraform_data.old\nto = terraform_data.new\n}',
@@ -362,7 +362,7 @@ data "terraform_remote_state" "d" {
   });
 
   it("finds an object by an address in the middle of its moves", async () => {
-    const box = sandbox({ "main.tf": 'resource "terraform_data" "a" {}' });
+    const box = inProcessSandbox({ "main.tf": 'resource "terraform_data" "a" {}' });
     await box.run(["apply", "-auto-approve"]);
     const moved = (from: string, to: string) =>
       `moved {\nfrom = terraform_data.${from}\nto = terraform_data.${to}\n}\n`;
@@ -378,14 +378,14 @@ data "terraform_remote_state" "d" {
   });
 
   it("prints warnings on standard error", async () => {
-    const box = sandbox({ "main.tf": before });
+    const box = inProcessSandbox({ "main.tf": before });
     const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);
     expect(JSON.parse(stdout).explanations).toHaveLength(1);
     expect(stderr).toContain("Resource targeting is in effect");
   });
 
   it("quotes keys and references in full", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "main.tf": `variable "v" { default = 1 }
 resource "terraform_data" "a" {
   input = { "kubernetes.io/role" = var.v, other = "hidden", "a \\"b" = var.v, größe = var.v }
@@ -413,7 +413,7 @@ data "local_file" "d" { filename = terraform_data.a.output.other }
   });
 
   it("warns of a saved plan that failed", async () => {
-    const box = sandbox({ "main.tf": `${before}output "bad" { value = [0][terraform_data.a.input] }` });
+    const box = inProcessSandbox({ "main.tf": `${before}output "bad" { value = [0][terraform_data.a.input] }` });
     await box.run(["plan", "-out=plan"]);
     expect((await box.run(["why", "terraform_data.a", "plan"])).stderr).toContain("The saved plan is incomplete");
   });
@@ -427,7 +427,7 @@ data "local_file" "d" { filename = terraform_data.a.output.other }
     { argv: ["why", "terraform_dta.a"], want: "Did you mean terraform_data.a?" },
     { argv: ["why", "terraform_data.none"], want: "Nothing planned for this address" },
   ])("$argv", async ({ argv, want }) => {
-    const { code, stderr } = await sandbox({ "main.tf": before }).run(argv);
+    const { code, stderr } = await inProcessSandbox({ "main.tf": before }).run(argv);
     expect(code).toBe(1);
     expect(stderr).toContain(want);
   });

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const files = {
   ".git/HEAD": "",
@@ -52,7 +52,7 @@ describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
     ["init -all -root=app@dev", { TF_CLI_ARGS_init: "-var-file=app/dev.tfvars" }, ""],
     ["-root=app@prod init", { TF_CLI_ARGS_init: "-var-file=extra.tfvars" }, ""],
   ])("%s with %j", async (line, env, said) => {
-    const { code, stderr } = await sandbox(files).run(line.split(" "), { env });
+    const { code, stderr } = await inProcessSandbox(files).run(line.split(" "), { env });
     expect({ code, said: stderr.match(/^TF_.*/gm)?.join("\n") ?? "" }, stderr).toEqual({ code: 0, said });
   });
 });
@@ -64,7 +64,7 @@ describe("the saved plan of one unit", () => {
     ["-chdir=prod/db plan -out=TOP/db.plan", "db apply TOP/db.plan"],
     ["-chdir=prod plan -all -out-dir=../plans", ". apply -all -out-dir=../plans"],
   ])("from %s is refused by another", async (plan, apply) => {
-    const box = sandbox({ ".git/HEAD": "", ...unit("dev"), ...unit("prod") });
+    const box = inProcessSandbox({ ".git/HEAD": "", ...unit("dev"), ...unit("prod") });
     const run = (line) => box.run(line.split(" ").map((word) => word.replace("TOP", box.directory)));
     expect((await run(plan)).code).toBe(0);
     expect((await run(`-chdir=dev/${apply}`)).stderr).toContain("Plan file is for another environment");

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const components = `
 required_providers {
@@ -79,7 +79,7 @@ output "root" { value = module.inner.root }`,
 };
 
 function stack(changed: Record<string, string> = {}) {
-  const box = sandbox({ ...files, ...changed });
+  const box = inProcessSandbox({ ...files, ...changed });
   const run = (...words: string[]) => box.run(["-root=shop@prod", ...words, "-no-color"]);
   const succeed = async (...words: string[]) => {
     const { code, stdout, stderr } = await box.run(["-root=shop@prod", ...words]);

@@ -2,8 +2,9 @@ import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync }
 import path from "node:path";
 import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 import { gitRepository, moduleRegistry } from "../../support/module-releases.js";
-import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { haveTerraform } from "../../support/sandbox.js";
 
 const lockName = ".landform.lock.hcl";
 const says = (text) => `output "says" {\n  value = "${text}"\n}\n`;
@@ -19,7 +20,7 @@ async function setUp() {
     return repository.release(`v${version}`, { "main.tf": text, ".hidden": "x" });
   };
   const first = publish("1.0.0");
-  const [box, home] = [sandbox(), sandbox({ "cli.tfrc": registry.hostBlocks })];
+  const [box, home] = [inProcessSandbox(), inProcessSandbox({ "cli.tfrc": registry.hostBlocks })];
   const env = { TF_CLI_CONFIG_FILE: path.join(home.directory, "cli.tfrc") };
   const run = (...argv) => box.run([...argv, "-no-color"], { env });
   return {

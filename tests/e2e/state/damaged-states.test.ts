@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { openStore } from "../../../packages/run/project/src/state/open-store.js";
 import { buckets } from "../../oracles/history/buckets.mjs";
 import { servers } from "../../support/backends.mjs";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const data = (name, input) => `resource "terraform_data" "${name}" { input = ${input} }\n`;
 
@@ -14,8 +14,8 @@ const data = (name, input) => `resource "terraform_data" "${name}" { input = ${i
 async function applied(start) {
   const server = await start();
   onTestFinished(server.close);
-  const box = sandbox({ "backend.tf": server.block("app") });
-  const home = sandbox().directory;
+  const box = inProcessSandbox({ "backend.tf": server.block("app") });
+  const home = inProcessSandbox().directory;
   const env = { ...server.env, CI: "", XDG_STATE_HOME: home };
   async function run(line, code = 0, more = {}) {
     const { stdout, stderr, ...result } = await box.run([...line.split(" "), "-no-color"], {
@@ -92,7 +92,7 @@ it("restores a state that is at odds with the MD5 in its metadata", async () => 
 });
 
 it("hides what the newest readable version marks", async () => {
-  const box = sandbox();
+  const box = inProcessSandbox();
   const key = data("key", 'sensitive("planted-secret")');
   for (const [index, text] of [data("db", '"planted-secret"'), data("db", 2), key, key + data("db", 3)].entries()) {
     box.write({ "main.tf": text });
@@ -105,7 +105,7 @@ it("hides what the newest readable version marks", async () => {
 });
 
 it("hides a secret key among the objects that a restore would forget", async () => {
-  const box = sandbox();
+  const box = inProcessSandbox();
   const apply = async (root) => expect((await box.run([`-chdir=${root}`, "apply", "-auto-approve"])).code).toBe(0);
   box.write({
     "db/main.tf": 'output "token" {\n value = "planted-secret"\n sensitive = true\n}',

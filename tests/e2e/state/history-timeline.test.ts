@@ -2,7 +2,7 @@
 // Moves, deletions and recoveries in the history, and one timeline over all roots.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { buckets } from "../../oracles/history/buckets.mjs";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const data = (name, input) => `resource "terraform_data" "${name}" { input = "${input}" }\n`;
 const moved = (from, to) => `moved {\n  from = terraform_data.${from}\n  to = terraform_data.${to}\n}\n`;
@@ -24,7 +24,7 @@ function commandsIn(box, env = {}) {
 async function onBucket(roots = ["."]) {
   const server = await buckets.oci();
   onTestFinished(server.close);
-  const box = sandbox(
+  const box = inProcessSandbox(
     Object.fromEntries(roots.map((root, index) => [`${root}/backend.tf`, server.block(`app${index}`)])),
   );
   const commands = commandsIn(box, server.env);
@@ -81,7 +81,7 @@ it("lists all roots by time, and names those without a history", async () => {
 
 describe("a local state", () => {
   it("shows a changed provider, and the deletion of the file", async () => {
-    const box = sandbox({});
+    const box = inProcessSandbox({});
     const { run, apply, json } = commandsIn(box);
     await apply(data("a", "1"));
     await run("state replace-provider -auto-approve terraform.io/builtin/terraform example.com/fork/terraform");
@@ -92,11 +92,13 @@ describe("a local state", () => {
   });
 
   it.each(["yesterday", "-1h", "2026-02-30", "2026-03-02T09:15:00", "24"])("refuses -since=%s", async (since) => {
-    expect((await commandsIn(sandbox({})).run(`state history -since=${since}`, 1)).stderr).toContain("-since takes");
+    expect((await commandsIn(inProcessSandbox({})).run(`state history -since=${since}`, 1)).stderr).toContain(
+      "-since takes",
+    );
   });
 
   it("refuses a component that is neither declared nor in any version", async () => {
-    const { run, apply } = commandsIn(sandbox({}));
+    const { run, apply } = commandsIn(inProcessSandbox({}));
     await apply(data("a", "1"));
     expect((await run("state history component.site", 1)).stderr).toContain("Unknown component");
   });

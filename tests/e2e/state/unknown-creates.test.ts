@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { open } from "../../../packages/apps/landform/src/index.js";
-import { cleanEnvironment, sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
+import { cleanEnvironment } from "../../support/sandbox.js";
 
 const apply = ["apply", "-auto-approve", "-no-color"];
 const refusal = "Objects may already exist";
@@ -17,7 +18,7 @@ const unknown = (...names: string[]) => ({
 
 /** A root whose state says that a killed apply was creating `a` and `b`. */
 function afterKill(files = {}) {
-  const box = sandbox({
+  const box = inProcessSandbox({
     "main.tf": block("a") + block("b") + block("c"),
     "terraform.tfstate": state(unknown("a", "b")),
     ...files,
@@ -109,7 +110,7 @@ describe("a create that was under way in a killed run", () => {
   });
 
   it("is refused with -all, unless a person approves", async () => {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "app/main.tf": `terraform {\n backend "local" {}\n}\n${block("a")}`,
       "app/terraform.tfstate": state(unknown("a")),
     });
@@ -147,7 +148,7 @@ describe("a create that was under way in a killed run", () => {
   });
 
   it("does not hold up a replacement whose old object has not been deleted yet", async () => {
-    const box = sandbox({ "main.tf": block("a") });
+    const box = inProcessSandbox({ "main.tf": block("a") });
     await box.run(apply);
     const landform_journal = { version: 1, unresolved: [{ action: "replace", address: "terraform_data.a" }] };
     box.write({
@@ -163,7 +164,7 @@ describe("a create that was under way in a killed run", () => {
 
   it("is settled address by address in a journal that waits for a decision", async () => {
     const kill = 'input = [terraform_data.a.id]\n provisioner "local-exec" { command = "kill -9 $PPID" }';
-    const box = sandbox({ "main.tf": block("a") + block("b", kill) });
+    const box = inProcessSandbox({ "main.tf": block("a") + block("b", kill) });
     await box.run(apply, { onStart() {} });
     box.write({ "terraform.tfstate": state({}), "main.tf": block("a") + block("b") });
     expect((await box.run(apply)).stderr).toContain("state recover -adopt 'terraform_data.a'");

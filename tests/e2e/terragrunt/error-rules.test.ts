@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const ignoring = (pattern) =>
   `errors {\nignore "known" {\nignorable_errors = ["${pattern}"]\nsignals = { seen = true }\n}\n}`;
@@ -18,7 +18,7 @@ const units = (step, pattern) => ({
 
 describe("an ignore rule with -all", () => {
   it.each(["plan", "apply"])("lets the dependents of a failed %s run", async (step) => {
-    const box = sandbox(units(step, "Expected trouble"));
+    const box = inProcessSandbox(units(step, "Expected trouble"));
     const { code, stdout, stderr } = await box.run([
       "apply",
       "-all",
@@ -33,7 +33,11 @@ describe("an ignore rule with -all", () => {
   });
 
   it("leaves other errors alone", async () => {
-    const { code, stdout } = await sandbox(units("apply", "Other trouble")).run(["apply", "-all", "-auto-approve"]);
+    const { code, stdout } = await inProcessSandbox(units("apply", "Other trouble")).run([
+      "apply",
+      "-all",
+      "-auto-approve",
+    ]);
     expect([code, stdout]).toEqual([1, expect.stringContaining("skipped, because first did not finish")]);
   });
 });
@@ -58,7 +62,7 @@ describe("a retry rule", () => {
     }
     output "id" { value = terraform_data.r.id }`;
   function open(files) {
-    const box = sandbox({
+    const box = inProcessSandbox({
       "first/terragrunt.hcl": retrying(),
       "second/terragrunt.hcl": 'dependency "first" { config_path = "../first" }\ninputs = dependency.first.outputs',
       "second/main.tf": 'variable "id" {}\noutput "id" { value = var.id }',
@@ -131,7 +135,7 @@ it.each([
   { pin: "1.1.0", options: "--destroy-dependencies-check", code: 1, names: true },
   { pin: "1.1.0", options: "--destroy-dependencies-check --non-interactive", code: 0, names: true },
 ])("a destroy with the pin $pin and $options names dependents: $names", async ({ pin, options, code, names }) => {
-  const box = sandbox({ ...units("apply", "unused"), ".terragrunt-version": pin });
+  const box = inProcessSandbox({ ...units("apply", "unused"), ".terragrunt-version": pin });
   const result = await box.run(`-chdir=first destroy -auto-approve ${options}`.trim().split(" "));
   expect([result.code, /Detected dependent units.*second/s.test(result.stdout + result.stderr)]).toEqual([code, names]);
 });

@@ -1,7 +1,7 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
 const resource = 'resource "terraform_data" "r" {}';
 const include = 'include "root" { path = find_in_parent_folders("root.hcl") }';
@@ -11,7 +11,7 @@ const unit = (name, config = "", module = resource) => ({
 });
 
 function repository(files) {
-  const box = sandbox(files);
+  const box = inProcessSandbox(files);
   const git = (line) =>
     execFileSync("git", ["-c", "user.name=t", "-c", "user.email=t@example.test", ...line.split(" ")], {
       cwd: box.directory,

@@ -2,11 +2,11 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 import { tree } from "./tree.js";
 
 function open(files = tree, directory = "live") {
-  const box = sandbox(files);
+  const box = inProcessSandbox(files);
   const run = async (line, { code = 0, unit = ".", env = {} } = {}) => {
     const result = await box.run([`-chdir=${directory}/${unit}`, ...line.split(" ")], { env });
     expect(result.code, `${line}\n${result.stderr}`).toBe(code);

@@ -1,7 +1,8 @@
 // @module-tag long
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
-import { cleanEnvironment, haveTerraform, landform, sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
+import { cleanEnvironment, haveTerraform, landform } from "../../support/sandbox.js";
 
 const terragrunt = process.env.LANDFORM_TERRAGRUNT_1_0;
 
@@ -59,7 +60,7 @@ const steps = [
 ];
 
 function runSteps(program) {
-  const box = sandbox(files);
+  const box = inProcessSandbox(files);
   const env = { TG: program, SEEN: `${box.directory}/seen`, TG_NON_INTERACTIVE: "true", TG_TF_PATH: "terraform" };
   return steps.map(([line]) => {
     box.write({ seen: "" });
@@ -77,7 +78,10 @@ it.skipIf(!terragrunt || !haveTerraform)(
 
 it("starts no root after a failure with -fail-fast, and reports no values", async () => {
   const failing = 'resource "terraform_data" "r" {\nprovisioner "local-exec" { command = "exit 1" }\n}';
-  const box = sandbox({ "a/main.tf": failing, "b/main.tf": 'variable "v" {}\nresource "terraform_data" "r" {}' });
+  const box = inProcessSandbox({
+    "a/main.tf": failing,
+    "b/main.tf": 'variable "v" {}\nresource "terraform_data" "r" {}',
+  });
   const line = "apply -all -auto-approve -fail-fast -root-parallelism=1 -report-file=r.csv -var v=secret";
   expect((await box.run(line.split(" "))).code).toBe(1);
   expect(
@@ -94,7 +98,7 @@ it("starts no root after a failure with -fail-fast, and reports no values", asyn
 });
 
 it("selects with the files that Terragrunt reads by itself", async () => {
-  const box = sandbox({
+  const box = inProcessSandbox({
     ...files,
     ".terragrunt-excludes": "# Not yet\nlive/db\n",
     ".terragrunt-filters": "./live/*\n",

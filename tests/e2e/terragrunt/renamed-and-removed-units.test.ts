@@ -3,7 +3,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
+import { haveTerraform } from "../../support/sandbox.js";
 import { haveMoto, type MotoServer, startMoto } from "../../support/servers/moto.mjs";
 
 const terragrunt = haveTerraform ? process.env.LANDFORM_TERRAGRUNT_1_0 : undefined;
@@ -18,7 +19,7 @@ const idsIn = (state) => JSON.parse(state).resources.map(({ instances }) => inst
 
 /** A repository with these units, whose states are outside of it. */
 function repository(program, units, env = {}) {
-  const box = sandbox({ ...units, "live/.gitignore": ".terraform*\n.terragrunt-*\n" });
+  const box = inProcessSandbox({ ...units, "live/.gitignore": ".terraform*\n.terragrunt-*\n" });
   box.write({ "live/root.hcl": remoteState("local", `path = "${box.directory}/\${path_relative_to_include()}.json"`) });
   const live = path.join(box.directory, "live");
   const git = (line) =>
@@ -140,7 +141,7 @@ it("backend migrate does not decrypt a state", async () => {
   const encryption = `terraform {\n encryption {
     key_provider "pbkdf2" "k" {\n passphrase = "this one is long enough"\n iterations = 200000\n }
     method "aes_gcm" "m" { keys = key_provider.pbkdf2.k }\n state { method = method.aes_gcm.m }\n }\n}`;
-  const box = sandbox({ "a/main.tf": main, "a/key.tf": encryption, "b/main.tf": main });
+  const box = inProcessSandbox({ "a/main.tf": main, "a/key.tf": encryption, "b/main.tf": main });
   const run = (line) => box.run(line.split(" "), { dialect: "tofu" });
   expect(await run("-chdir=a apply -auto-approve")).toMatchObject({ code: 0 });
   expect(await run("backend migrate a b")).toMatchObject({

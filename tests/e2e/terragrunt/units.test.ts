@@ -3,13 +3,14 @@ import { execFileSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
+import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 import { sandbox } from "../../support/sandbox.js";
 import { tree } from "./tree.js";
 
 const env = { NO_COLOR: "1" };
 
-function units(files) {
-  const box = sandbox(files);
+function units(files, createBox = inProcessSandbox) {
+  const box = createBox(files);
   const run = async (line, code = 0, more = {}) => {
     const result = await box.run(line.split(" "), { env: { ...env, ...more } });
     const text = result.stdout + result.stderr;
@@ -38,12 +39,14 @@ describe("Terragrunt units", () => {
       const reversed = [...known(all.${name})].reverse().join("");
       console.log(reversed);
       output("o", reversed);`;
-    const { run, write } = units({
+    const files = {
       "db/terragrunt.hcl": "",
       "db/main.tf": 'output "name" { value = "plain" }\noutput "token" {\nvalue = "hunter2"\nsensitive = true\n}',
       "app/terragrunt.hcl": 'dependency "db" { config_path = "../db" }\ninputs = dependency.db.outputs',
       "app/main.tf.ts": program("name"),
-    });
+    };
+    // The program writes to the process's own output.
+    const { run, write } = units(files, sandbox);
     await run("-chdir=db apply -auto-approve");
     expect(await run("-chdir=app apply -auto-approve")).toContain('o = "nialp"');
     write({ "app/main.tf.ts": program("token") });

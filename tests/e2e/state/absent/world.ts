@@ -5,7 +5,8 @@ import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from "node
 import { createServer } from "node:http";
 import path from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { landform, sandbox } from "../../../support/sandbox.js";
+import { inProcessSandbox } from "../../../support/in-process-sandbox.js";
+import { landform } from "../../../support/sandbox.js";
 import { backendBlock, listen } from "../../../support/servers/loopback.mjs";
 
 /** Another build's `bin/landform`, to see which cases it fails. */
@@ -22,7 +23,7 @@ export type World = Awaited<ReturnType<typeof createWorld>>;
 /** A place is the path of a file, or `s3:KEY`. With `reference`, that program runs the commands instead of landform. */
 export async function createWorld(reference?: string) {
   const bucket = await startBucket();
-  const box = sandbox({ ".git/HEAD": "" });
+  const box = inProcessSandbox({ ".git/HEAD": "" });
   const env: Record<string, string> = {
     AWS_ENDPOINT_URL: bucket.url,
     AWS_ACCESS_KEY_ID: "test",
