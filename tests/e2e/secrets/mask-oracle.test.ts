@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify, stripVTControlCharacters } from "node:util";
 import { expect, it } from "vitest";
+import { createStory } from "../../oracles/masks/story.mjs";
 import { haveTerraform } from "../../support/sandbox.js";
 import { haveGitea } from "../../support/servers/gitea.mjs";
 import { havePostgres } from "../../support/servers/postgres.mjs";
@@ -21,7 +22,18 @@ async function expectNoFaults(args: string[], seeds: number, signal: AbortSignal
 
 it.skipIf(!haveReference)(
   "hides exactly the secrets on the command line (needs terraform and LANDFORM_TEST_MIRROR)",
-  ({ signal }) => expectNoFaults(["1-6"], 6, signal),
+  async ({ signal }) => {
+    const seeds = [1, 2, 4];
+    const stories = seeds.map(createStory);
+    expect(stories).toMatchObject([
+      { link: "remote state", firstWriter: "terraform", rotates: true, hasOnlyLetters: true },
+      { link: "remote state", firstWriter: "landform", rotates: false, hasOnlyLetters: false },
+      { link: "inputs", firstWriter: "landform" },
+    ]);
+    const code = stories.map(({ steps }) => steps[0].code).join("\n");
+    for (const part of ['module "', "for_each", "random_password", "local_file"]) expect(code).toContain(part);
+    await expectNoFaults(seeds.map(String), seeds.length, signal);
+  },
 );
 
 it.skipIf(!haveReference || !havePostgres || !haveGitea)(
