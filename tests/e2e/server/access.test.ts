@@ -11,7 +11,7 @@ import { issueTicket } from "../../../packages/apps/server/src/security/tickets.
 import { rows } from "../../../packages/apps/server/src/testdata/access-table.js";
 import { sentenceFor } from "../../../packages/apps/server/src/web/audit/describe-event.js";
 import { pages } from "../../../packages/apps/server/src/web/index.js";
-import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { archiveOf, asOwnUser, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const roles = ["state", "read", "plan", "apply", "admin"];
@@ -114,7 +114,7 @@ it("the audit log has words for every route that changes something", () => {
 });
 
 describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
   let keys: Keyring;
   let workspace: { id: string; name: string };
   let ids: Record<string, string>;

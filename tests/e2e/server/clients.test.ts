@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";
-import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, haveTofu, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { toolIn } from "../../support/shared-state.js";
@@ -31,7 +31,7 @@ output "password" {
 const files = { "main.tf": main, "item/main.tf": 'resource "terraform_data" "this" {}' };
 
 describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
 
   it.skipIf(!haveTerraform).for(["local", "remote"])(
     "a freeze stops applies with %s execution (needs terraform)",

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "v
 import { createCertificate } from "../../../packages/apps/server/src/dev/certificate.js";
 import { sendMail } from "../../../packages/apps/server/src/worker/send-mail.js";
 import { removeDirectory } from "../../support/directories.mjs";
-import { RunServer, resource, until, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, RunServer, resource, until, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const password = "password-of-the-mailbox";
@@ -115,7 +115,7 @@ describe.skipIf(!havePostgres)(`notifications by e-mail (${withoutPostgres})`, (
     const { port, messages, close } = await startMailServer();
     onTestFinished(close);
     const flags = [`-smtp-url=smtp://landform@127.0.0.1:${port}`, "-smtp-from=Landform <landform@example.test>"];
-    const server = new RunServer([...flags, "-run-as=self", "-pass-env=LANDFORM_*"], {
+    const server = new RunServer([...flags, asOwnUser, "-pass-env=LANDFORM_*"], {
       LANDFORM_SMTP_PASSWORD: password,
     });
     await server.start();

@@ -6,14 +6,14 @@ import { createServer as createTlsServer } from "node:https";
 import { json } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createCertificate } from "../../../packages/apps/server/src/dev/certificate.js";
-import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { archiveOf, asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { storeState } from "./store-state.js";
 
 const idList = (...ids: string[]) => ({ data: ids.map((id) => ({ id })) });
 
 describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
   const create = async (route: string, attributes = {}, links = {}): Promise<string> =>
     (await server.api("POST", route, resource(attributes, links))).id;
   const outputsOf = async (workspace) =>

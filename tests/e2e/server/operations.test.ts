@@ -1,12 +1,12 @@
 // @module-tag long
 import { describe, expect, it, onTestFinished } from "vitest";
-import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { storeState } from "./store-state.js";
 
 describe.skipIf(!havePostgres)(`operating a server: restores, pools and the access log (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self", "-access-log", "-trusted-proxies=127.0.0.1");
+  const server = useRunServer(asOwnUser, "-access-log", "-trusted-proxies=127.0.0.1");
   const code = (name) => `resource "terraform_data" "${name}" {}`;
   const operate = (flag) => sandbox().run(["server", flag], { env: server.readEnvironment("server.env") });
   const browser = async () => ({ Cookie: await server.signIn(server.token), Origin: server.url });

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { beforeAll, describe, expect, it } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
 import { haveBrowser, useBrowser } from "../../support/browser.js";
-import { archiveOf, resource, until, useRunServer } from "../../support/run-server.js";
+import { archiveOf, asOwnUser, resource, until, useRunServer } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { seedState } from "./seed-state.js";
 import { Visitor } from "./visitor.js";
@@ -14,7 +14,7 @@ const hostile = '</pre><img src=x onerror="document.title=1">';
 
 // The tests are the days of one week, in order. The API only stands in for a command line, and checks results.
 describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs PostgreSQL and Chromium)", () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
   const newTab = useBrowser();
   let admin: Visitor;
   let approver: Visitor;

@@ -1,13 +1,13 @@
 // @module-tag long
 import { beforeAll, describe, expect, it } from "vitest";
 import { fleet, rollingSteps, rolloutRule, stepsIn } from "../../support/rolling-fleet.js";
-import { useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { storeApplied } from "./store-state.js";
 
 describe.skipIf(!havePostgres)(`rollouts on the server (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
 
   for (const [name, program, isInstalled] of [
     ["landform", undefined, true],

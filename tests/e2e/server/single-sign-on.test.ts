@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { haveBrowser, type Tab, useBrowser } from "../../support/browser.js";
 import { startIdentityProvider } from "../../support/identity-provider.js";
-import { RunServer, resource, until } from "../../support/run-server.js";
+import { asOwnUser, RunServer, resource, until } from "../../support/run-server.js";
 import { cleanEnvironment, haveTerraform, landform, sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
@@ -41,7 +41,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
 
   beforeAll(async () => {
     provider = await startIdentityProvider(groups);
-    const flags = ["-run-as=self", `-oidc-issuer=${provider.issuer}`, "-oidc-client-id=landform"];
+    const flags = [asOwnUser, `-oidc-issuer=${provider.issuer}`, "-oidc-client-id=landform"];
     server = new RunServer(flags, { LANDFORM_OIDC_CLIENT_SECRET: "client-secret" });
     await server.start();
     provider.serve(`${server.url}/sso/callback`);

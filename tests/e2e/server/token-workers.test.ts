@@ -10,7 +10,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { newId } from "../../../packages/apps/server/src/ids.js";
 import { decodeFrames, encodeFrame } from "../../../packages/apps/server/src/job/frames.js";
 import { limits } from "../../../packages/apps/server/src/limits.js";
-import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { cleanEnvironment, landform } from "../../support/sandbox.js";
 import { freePorts } from "../../support/servers/ports.mjs";
 import { havePostgres } from "../../support/servers/postgres.mjs";
@@ -20,7 +20,7 @@ import { startWorkerNetwork } from "./worker-network.js";
 const oneObject = 'resource "terraform_data" "a" {}';
 
 describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
 
   async function newToken(poolId) {
     const route = `/agent-pools/${poolId}/authentication-tokens`;
@@ -339,7 +339,7 @@ describe.skipIf(!havePostgres)(`workers that hold only a token (${withoutPostgre
 
     function spawnWorker({ secret }, ...flags) {
       const workDirectory = path.join(server.directory, "token-runs");
-      const argv = ["worker", `-server=${network.url}`, "-run-as=self", "-confine=off", `-work-dir=${workDirectory}`];
+      const argv = ["worker", `-server=${network.url}`, asOwnUser, "-confine=off", `-work-dir=${workDirectory}`];
       const env = cleanEnvironment({ ...network.env, LANDFORM_WORKER_TOKEN: secret });
       const child = spawn(landform, [...argv, ...flags], { env });
       const worker = { child, workDirectory, output: "", exitCode: once(child, "close").then(([code]) => code) };

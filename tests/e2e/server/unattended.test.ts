@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from "vitest";
-import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { archiveOf, asOwnUser, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { seedState } from "./seed-state.js";
@@ -14,7 +14,7 @@ resource "terraform_data" "database" {
 `;
 
 describe.skipIf(!havePostgres)(`unattended applies (${withoutPostgres})`, () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
   const statusOf = async (id: string) => (await server.settled(id)).status;
   const decide = (id: string, decision: string) => server.api("POST", `/runs/${id}/actions/${decision}`);
 

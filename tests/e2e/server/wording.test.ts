@@ -3,14 +3,14 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { beforeAll, describe, expect, it } from "vitest";
-import { resource, until, useRunServer } from "../../support/run-server.js";
+import { asOwnUser, resource, until, useRunServer } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const main = 'resource "terraform_data" "stamp" { input = timestamp() }';
 const anyId = /\b(run|sv|cv|grp)-[A-Za-z\d]{16}\b/;
 
 describe.skipIf(!havePostgres)("a waiting run in words (needs PostgreSQL)", () => {
-  const server = useRunServer("-run-as=self");
+  const server = useRunServer(asOwnUser);
   const deliveries = {};
   let shop: { id: string };
   let upstream: string;
