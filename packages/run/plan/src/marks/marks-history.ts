@@ -27,7 +27,15 @@ export const isSteps: (value: unknown) => value is Place["steps"] = shape.list(s
 /** Undefined if no span includes the version. */
 export function marksInSpans(spans: readonly Span[], { lineage, serial }: Version): VersionMarks | undefined {
   const found = spans.filter((span) => span.lineage === lineage && span.first <= serial && serial <= span.last);
-  if (found.length === 0) return undefined;
+  return found.length === 0 ? undefined : marksIn(found);
+}
+
+/** The marks of all later versions together. */
+export function marksAfter(spans: readonly Span[], { lineage, serial }: Version): VersionMarks {
+  return marksIn(spans.filter((span) => span.lineage === lineage && span.last > serial));
+}
+
+function marksIn(found: readonly Span[]): VersionMarks {
   const byKind = Map.groupBy(found, ({ mark }) => kindOf(mark));
   const idsOf = (kind: string): readonly string[] => byKind.get(kind)?.map(({ mark }) => idOf(mark)) ?? [];
   const objects = new Map<string, Place[]>();

@@ -60,7 +60,7 @@ export function keysEntry(block: string): string {
   return codeEntry("for_each", [block]);
 }
 
-export function placesOf({ objects }: VersionMarks, address: AbsResourceInstance): readonly Place[] {
+export function placesOf({ objects }: Pick<VersionMarks, "objects">, address: AbsResourceInstance): readonly Place[] {
   return (objects.size > 0 && objects.get(objectDigest(address))) || [];
 }
 

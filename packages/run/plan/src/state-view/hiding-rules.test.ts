@@ -214,6 +214,30 @@ describe("the secret places of a.b", () => {
     { title: "the same with a record", versions: [recorded({ ...user, "a.c": holder }), {}], want: "" },
     { title: "the same if the mark came later", versions: [recorded(user), { "a.c": holder }], want: "url" },
     {
+      title: "a secret that has left it for a marked place",
+      versions: [recorded(user), recorded({ "a.b": { size: 1 }, "a.c": holder })],
+      want: "url",
+    },
+    { title: "that text if it stays too", versions: [recorded(user), recorded({ ...user, "a.c": holder })], want: "" },
+    {
+      title: "that text if it had its mark then",
+      versions: [
+        { ...user, "a.c": holder },
+        { "a.b": { size: 1 }, "a.c": holder },
+      ],
+      want: "",
+    },
+    {
+      title: "a mark of the object that has its ID today",
+      versions: [recorded({ "a.b": { ...plain, id: "1" } }), recorded({ "a.c": { ...rotated, id: "1" } })],
+      want: "copy key",
+    },
+    {
+      title: "that mark if several have the ID",
+      versions: [{ "a.b": { ...plain, id: "-" } }, { "a.c": { ...rotated, id: "-" }, "a.d": { id: "-" } }],
+      want: "",
+    },
+    {
       title: "another object's plain word, collection or missing member",
       versions: [
         { "a.b": { word: "postgres", zone: "eu-west-1", doc: "k=value-1" } },

@@ -6,6 +6,8 @@ import { isMarkedKey, keysEntry } from "../marks/version-marks.js";
 import { dependencyTest } from "../secrets/dependency-test.js";
 import { isPlainWord, secretFinder } from "../secrets/find-secrets.js";
 import { createSecretMasker } from "../secrets/secret-masker.js";
+import { laterPlaces } from "./later-places.js";
+import { typeAndId } from "./pair-moves.js";
 import { type StateContents, type StateEntry, type StateObject, storedValue } from "./read-state.js";
 import { childAt, childrenOf, follow, isEmpty, type Part, type Steps, startsWithAny, textsIn } from "./value-parts.js";
 
@@ -33,6 +35,7 @@ export interface KnownSecrets {
 /** An entry in one of the versions. */
 interface Side {
   readonly version: StateContents;
+  readonly entry: StateEntry;
   readonly value: unknown;
   readonly marked: readonly Part[];
 }
@@ -64,8 +67,13 @@ export class HidingRules {
   });
   /** For each version, whether a text holds one that any object marks. */
   readonly #isMarkedTextIn = memoize((version: StateContents) => {
-    const own = version.marks.isComplete ? [...version.entries.values()].flatMap(markedTexts) : [];
-    return createSecretMasker(new Set(this.#markedEntries().flatMap(markedTexts)).difference(new Set(own))).hasSecret;
+    const own = version.marks.isComplete ? markedTextsIn(version) : new Set();
+    return createSecretMasker(new Set(this.#markedEntries().flatMap(markedTexts)).difference(own)).hasSecret;
+  });
+  /** For each version, a function that lists the parts of a text which the current version marks, and that one does not. */
+  readonly #markedSince = memoize((version: StateContents) => {
+    const find = secretFinder(markedTextsIn(this.#current).difference(markedTextsIn(version)));
+    return (text: string): readonly string[] => find(text).map(({ start, end }) => text.slice(start, end));
   });
   #hasCopiedText: ((text: string) => boolean) | undefined;
 
@@ -142,32 +150,47 @@ export class HidingRules {
   }
 
   #findSecretPaths(address: string): readonly Steps[] {
-    const addresses = [...(this.#known.aliases?.get(address) ?? [address])];
-    const sides = this.#versions.flatMap((version) =>
-      addresses.flatMap((each) => {
-        const entry = version.entries.get(each);
-        if (entry === undefined) return [];
-        return { version, entry, value: storedValue(entry), marked: this.#markedParts(entry, version) };
-      }),
-    );
+    const sides = this.#sidesOf(address);
     const marked = sides.flatMap((side) => side.marked);
-    const places = [...new Map(marked.map(({ steps }) => [JSON.stringify(steps), steps])).values()];
+    const later = sides.flatMap(({ entry, version }) => laterPlaces(entry, version, this.#current));
+    const all = [...marked.map(({ steps }) => steps), ...later];
+    const places = [...new Map(all.map((steps) => [JSON.stringify(steps), steps])).values()];
     const secrets = textsOf(marked);
     const hasUnmarkedSecret = this.#unmarkedSecretTest(sides, places, secrets);
     // An object that has moved has its present marks at another address.
-    const isGone = !this.#current.entries.has(address);
+    const today = this.#current.entries.get(address);
     // Providers copy secrets into other attributes of the same object, and those have no mark.
     const copies = sides.flatMap(({ version, entry, value }) => {
       const own = createSecretMasker(secrets.difference(searchedTexts(entry, version)));
+      const isMarkedElsewhere = today ? this.#leftSecretTest(today, version) : this.#isMarkedTextIn(version);
       const isSecret = (text: string): boolean =>
-        own.hasSecret(text) ||
-        hasUnmarkedSecret(text) ||
-        this.#isSecretIn(version)(text) ||
-        (isGone && this.#isMarkedTextIn(version)(text));
+        own.hasSecret(text) || hasUnmarkedSecret(text) || this.#isSecretIn(version)(text) || isMarkedElsewhere(text);
       return placesOf(value, [], isSecret, entry.kind === "output");
     });
     const hidden = sides.flatMap(({ value }) => partsHiddenBy(places, value));
     return [...hidden.map(({ steps }) => steps), ...copies];
+  }
+
+  /** A test for whether a text of `version` holds one that has been marked since, and that the current entry has lost. */
+  #leftSecretTest(today: StateEntry, version: StateContents): (text: string) => boolean {
+    const markedSince = this.#markedSince(version);
+    const staying = new Set(textsIn(storedValue(today)).flatMap(markedSince));
+    return (text) => markedSince(text).some((each) => !staying.has(each));
+  }
+
+  /** The entries that have been at `address` or an alias, and the one that has their ID today. */
+  #sidesOf(address: string): readonly Side[] {
+    const addresses = [...(this.#known.aliases?.get(address) ?? [address])];
+    const sideOf = (entry: StateEntry, version: StateContents): Side => {
+      return { version, entry, value: storedValue(entry), marked: this.#markedParts(entry, version) };
+    };
+    const sides = this.#versions.flatMap((version) =>
+      addresses.flatMap((each) => version.entries.get(each) ?? []).map((entry) => sideOf(entry, version)),
+    );
+    if (sides.some(({ version }) => version === this.#current)) return sides;
+    const ids = new Set(sides.flatMap(({ entry }) => typeAndId(entry) ?? []));
+    const moved = [...ids].map((id) => entriesById(this.#current).get(id) ?? []).filter(({ length }) => length === 1);
+    return [...sides, ...moved.flat().map((entry) => sideOf(entry, this.#current))];
   }
 
   /**
@@ -253,6 +276,12 @@ export function blockOf({ instance }: StateObject): string {
 export function isRemoteState(block: string): boolean {
   return /(?:^|\.)data\.terraform_remote_state\.[^.]+$/.test(block);
 }
+
+const entriesById = memoize(({ entries }: StateContents) => Map.groupBy(entries.values(), typeAndId));
+
+const markedTextsIn = memoize(
+  ({ entries }: StateContents): ReadonlySet<string> => new Set(entries.values().flatMap(markedTexts)),
+);
 
 function markedTexts(entry: StateEntry): readonly string[] {
   return entry.sensitivePaths.flatMap((path) => {

@@ -37,7 +37,7 @@ function valueText(entry: StateEntry): string {
   );
 }
 
-function typeAndId(entry: StateEntry): string | undefined {
+export function typeAndId(entry: StateEntry): string | undefined {
   const value = storedValue(entry);
   const id = isRecord(value) ? value.id : undefined;
   return entry.kind === "output" || typeof id !== "string" || id === ""

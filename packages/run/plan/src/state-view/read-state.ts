@@ -8,6 +8,7 @@ import { type Path, plainKey, valueToJson } from "@landform/cty";
 import { isRecord, memoize } from "@landform/diagnostics";
 import type { OutputState, ResourceState, StateFile, StoredObject } from "@landform/state";
 import { parseExactly } from "@landform/state/exact-numbers";
+import { marksAfter } from "../marks/marks-history.js";
 import { type MarksRecord, marksOfVersion, noRecord } from "../marks/marks-record.js";
 import { noMarks, placesOf, type VersionMarks } from "../marks/version-marks.js";
 import type { Steps } from "./value-parts.js";
@@ -47,12 +48,15 @@ export interface StateContents {
   readonly hasSchemaMarks: boolean;
   /** What the record beside the state says about this very version. */
   readonly marks: VersionMarks;
+  /** What it says about any later one. */
+  readonly laterMarks: Pick<VersionMarks, "objects" | "outputs" | "code">;
 }
 
 export const noContents: StateContents = {
   entries: new Map(),
   hasSchemaMarks: true,
   marks: { ...noMarks, isComplete: true },
+  laterMarks: noMarks,
 };
 
 export function contentsOf(file: StateFile, record: MarksRecord = noRecord): StateContents {
@@ -68,6 +72,7 @@ export function contentsOf(file: StateFile, record: MarksRecord = noRecord): Sta
     entries: new Map(entries.map((entry) => [entry.address, entry])),
     hasSchemaMarks: major > 1 || (major === 1 && minor >= 8),
     marks,
+    laterMarks: marksAfter(record.spans, file),
   };
 }
 
