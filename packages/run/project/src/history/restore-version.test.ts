@@ -1,7 +1,10 @@
+import { encodeRecord, noRecord, withVersion } from "@landform/plan/marks";
 import { contentDigest, unknownCreatesIn, withUnknownCreates } from "@landform/state";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { formatRecords, formatState, recordsOf } from "../../../../../tests/support/journal-notation.js";
-import { stateWith } from "../../../../../tests/support/marks-notation.js";
+import { marksWith, stateWith } from "../../../../../tests/support/marks-notation.js";
+import { MarksKeeper } from "../marks/marks-keeper.js";
+import { hideKeys } from "../plan/hidden-keys.js";
 import { restoreVersion } from "./restore-version.js";
 import { restoredSerial } from "./restored-serial.js";
 import { done, problem, readerOf, snapshot, version } from "./testdata/memory-history.mjs";
@@ -32,6 +35,19 @@ describe("a restore", () => {
     expect(outcome).toEqual({ question: lacksB, objects: "a=1", messages: [] });
     expect([stored.serial, value.version.id, value.isCopy]).toEqual([3, "v1", false]);
     expect(value.differences).toEqual([{ address: "test_a.b", change: "removed" }]);
+  });
+
+  it("has views hide the keys that only the record of that version marks", async () => {
+    const [first, second] = [1, 2].map((serial) => ({ lineage: "l", serial }));
+    const record = withVersion(noRecord, { lineage: "", serial: 0 }, first, marksWith({ keys: ["k3y"] }));
+    const { project, session } = await readerOf({
+      writes: [version(2), version(1, { 'a["k3y"]': {}, 'a["web"]': {} })],
+      marks: encodeRecord(withVersion(record, first, second, marksWith())),
+      project: { ownMarks: { current: new MarksKeeper() } },
+    });
+    const { value } = await restoreVersion(project, session, "1", { dryRun: true, approve: "" });
+    const shown = value.differences.map(({ address }) => hideKeys(address, project));
+    expect(shown).toEqual(['test_a.a["(sensitive value 1)"]', 'test_a.a["web"]']);
   });
 
   it.each([

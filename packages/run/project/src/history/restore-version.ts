@@ -1,4 +1,5 @@
 import { type Diagnostic, escapeLine, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { instancesOf, isMarkedKey, keysIn } from "@landform/plan/marks";
 import {
   contentDigest,
   differencesBetween,
@@ -12,6 +13,7 @@ import {
 } from "@landform/state";
 import { lackedObjects } from "../operations/lacked-objects.js";
 import { pushState } from "../operations/push-state.js";
+import { marksOf } from "../other-states.js";
 import { hideKeys } from "../plan/hidden-keys.js";
 import type { Project } from "../project.js";
 import { distinct } from "../state/assess-journals.js";
@@ -55,6 +57,7 @@ export async function restoreVersion(
   if ("severity" in version) return { value: undefined, diagnostics: [version] };
   const { file } = version;
   if (file === undefined) return failed(`${quoted(name)} cannot be read: ${version.unreadable ?? "it is empty."}`);
+  marksOf(project)?.concealKeys(secretKeysOf(version));
 
   const known = await lastKnownState(session, file);
   const lacked = lackedObjects(known, file.state);
@@ -93,6 +96,13 @@ async function findToRestore(reader: VersionReader, name: string): Promise<ReadV
   if (copy.kind !== "done") return restoreError(`Copy ${quoted(name)} cannot be read: ${copy.message}.`);
   const unlisted = copies.unlisted === undefined ? "" : `\n\nSome copies cannot be listed: ${copies.unlisted}.`;
   return restoreError(noSuchCopy(name) + unlisted);
+}
+
+/** Views know only the secret keys of the current version. */
+function secretKeysOf({ file, contents }: ReadVersion): readonly string[] {
+  if (file === undefined || contents === undefined) return [];
+  const keys = instancesOf(file.state).flatMap(({ address }) => keysIn(address).map(({ key }) => key));
+  return keys.filter((key) => isMarkedKey(contents.marks, key));
 }
 
 /** The state, or its newest readable version. The empty state that a command stores after a deletion does not count. */
