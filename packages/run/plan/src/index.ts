@@ -103,6 +103,7 @@ export {
   secretPaths,
   withReplacedSecrets,
 } from "./secrets/conceal-plan.js";
+export { copyFinder } from "./secrets/copy-finder.js";
 export { dependencyTest, isStateReader } from "./secrets/dependency-test.js";
 export { isPlainWord, secretFinder } from "./secrets/find-secrets.js";
 export { hiddenPaths, hideConcealed, hidingNote, secretLabelsInPlan, withChanges } from "./secrets/hide-concealed.js";

@@ -1,7 +1,9 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
+import { plainKey } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
 import { commandFor, commandOf, type Dialect } from "@landform/dialect";
 import { quoteText } from "@landform/hcl";
+import { copyFinder } from "@landform/plan";
 import { identityOf, type StoredObject, type UntrackedObject } from "@landform/state";
 import type { PendingRun } from "./assess-journals.js";
 import { listOperations, warning } from "./interrupted-run.js";
@@ -9,7 +11,7 @@ import { listOperations, warning } from "./interrupted-run.js";
 /** An object that an interrupted run created, and that the state lacks. */
 export interface PendingObject {
   readonly address: string;
-  /** Undefined if it has no ID, or that is sensitive. */
+  /** Undefined if it has no ID, or that holds a secret. */
   readonly id: string | undefined;
   /** Why it cannot be adopted. */
   readonly conflict: string | undefined;
@@ -74,7 +76,24 @@ function visibleId(object: StoredObject): string | undefined {
     ([step]) => step === undefined || ("name" in step && step.name === "id"),
   );
   const id: unknown = JSON.parse(identityOf(object));
-  return !isSensitive && (typeof id === "string" || typeof id === "number") ? String(id) : undefined;
+  if (isSensitive || (typeof id !== "string" && typeof id !== "number")) return undefined;
+  // A journal does not say where the provider has copied a secret.
+  const isCopy = copyFinder([{ secrets: sensitiveTexts(object), derived: [] }]);
+  return isCopy(String(id)) ? undefined : String(id);
+}
+
+/** The texts at each marked place. A path skips the `value` in which an attribute of any type is stored. */
+function sensitiveTexts({ attributesJson = "{}", sensitivePaths }: StoredObject): readonly (readonly string[])[] {
+  const memberOf = (value: unknown, key: string | number | undefined): unknown => {
+    if (Array.isArray(value)) return typeof key === "number" ? value[key] : value;
+    return isRecord(value) ? (value[String(key)] ?? memberOf(value.value, key)) : value;
+  };
+  const textsIn = (value: unknown): readonly string[] => {
+    if (typeof value === "string" || typeof value === "number") return [String(value)];
+    return isRecord(value) || Array.isArray(value) ? Object.values(value).flatMap(textsIn) : [];
+  };
+  const attributes: unknown = JSON.parse(attributesJson);
+  return sensitivePaths.map((path) => textsIn(path.map(plainKey).reduce(memberOf, attributes)));
 }
 
 /** An identity repeats attributes without their marks, so it is shown only for an object without secrets. */
