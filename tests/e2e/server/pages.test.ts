@@ -595,12 +595,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     const statusOf = async (token: string, method: string, route: string, body?) =>
       (await server.send(method, `/api/v2${route}`, { token, body })).status;
     const ownTokenStatus = async (team) =>
-      statusOf(
-        await tokenOf(team),
-        "POST",
-        `/teams/${team.id}/authentication-tokens`,
-        resource({ description: "own" }),
-      );
+      statusOf(await tokenOf(team), "DELETE", `/teams/${team.id}/authentication-token`);
 
     let applied: { id: string; name: string };
     let run: string;
@@ -612,9 +607,9 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     });
 
     it.each([
-      { name: "plain", fields: {}, before: 403, after: 201 },
-      { name: "ticked", fields: { "Its members": true }, before: 201, after: 403 },
-    ])("lets a $name team create tokens only while that is ticked", async ({ name, fields, before, after }) => {
+      { name: "plain", fields: {}, before: 403, after: 204 },
+      { name: "ticked", fields: { "Its members": true }, before: 204, after: 403 },
+    ])("lets a $name team manage tokens only while that is ticked", async ({ name, fields, before, after }) => {
       await admin.open("default/@teams");
       await admin.press("New team");
       await admin.submit("New team", { Name: name, ...fields });
@@ -622,12 +617,20 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       await admin.follow(`a:text-is('${name}')`);
       await admin.submit("Members and rights");
       expect(await ownTokenStatus(team)).toBe(before);
-      await admin.submit("Members and rights", { "Its members": after === 201 });
+      await admin.submit("Members and rights", { "Its members": after === 204 });
       expect(await ownTokenStatus(team)).toBe(after);
     });
 
-    it("keeps HCP Terraform's default in the API", async () => {
-      expect(await ownTokenStatus(await newTeam("coded"))).toBe(201);
+    it("keeps HCP Terraform's default in the API, with which a team's token creates no other", async () => {
+      const team = await newTeam("coded");
+      const token = await tokenOf(team);
+      const copy = (await server.api("POST", "/account/tokens", resource(), token)).attributes.token;
+      for (const each of [token, copy])
+        for (const route of ["authentication-token", "authentication-tokens"])
+          await expect(
+            server.api("POST", `/teams/${team.id}/${route}`, resource({ description: "heir" }), each),
+          ).rejects.toThrow(/403.*stay valid when yours ends/);
+      expect(await ownTokenStatus(team)).toBe(204);
     });
 
     it.each(["workspace", "project"])("lets a team read the runs of a %s, but no state", async (place) => {

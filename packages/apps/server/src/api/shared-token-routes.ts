@@ -8,6 +8,7 @@ import { listTeams, type Team } from "../store/teams.js";
 import {
   issueToken,
   listSharedTokens,
+  mayIssueTeamTokens,
   revokeWithCopies,
   type TokenRecord,
   type TokenRequest,
@@ -96,6 +97,11 @@ async function primaryToken({ database, owner }: OwnerCall): Promise<TokenRecord
 
 async function issue(request: OwnerCall, isPrimary: boolean): Promise<Response> {
   const owner = request.owner();
+  if (!mayIssueTeamTokens(request.token, owner.organization))
+    throw new RequestError(
+      403,
+      "Such a token would stay valid when yours ends. Use a person's token, or one that may manage teams. POST /account/tokens creates a copy that ends with yours.",
+    );
   const { description, "expired-at": expiresAt } = await readResource(request, { attributes, relationships: {} });
   if (!isPrimary && !description) throw new RequestError(422, "A further token of a team needs a description.");
   const replaced = isPrimary ? await primaryToken(request) : undefined;

@@ -1,7 +1,16 @@
 import { expect, it } from "vitest";
 import { buildQueries } from "../database/queries.js";
 import { standInStore } from "../testdata/stand-in-store.js";
-import { checkMayIssue, copyToken, expiryAfter, findAuthor, findToken, findTokenBySecret, hashOf } from "./tokens.js";
+import {
+  checkMayIssue,
+  copyToken,
+  expiryAfter,
+  findAuthor,
+  findToken,
+  findTokenBySecret,
+  hashOf,
+  mayIssueTeamTokens,
+} from "./tokens.js";
 
 it.each([
   { title: "a valid token is found", days: 1, revokedAt: null, want: "dana" },
@@ -24,6 +33,17 @@ it.each([
   const primary = { id: "at-primary", parentId: null, isPrimary: true, expiresAt: expiryAfter(1) };
   const check = checkMayIssue(standInStore({ tokens: [primary] }), { role: "admin", parentId: null, ...token });
   expect(await check.catch((error) => error.status ?? error)).toBe(want);
+});
+
+it.each([
+  { creator: "a member", teamId: null, team: {}, want: true },
+  { creator: "a team's token", teamId: "web", team: {}, want: false },
+  { creator: "that of a team with other rights", teamId: "web", team: { rights: ["manage-workspaces"] }, want: false },
+  { creator: "that of a team that manages teams", teamId: "web", team: { rights: ["manage-teams"] }, want: true },
+  { creator: "that of the owners", teamId: "web", team: { name: "owners" }, want: true },
+])("a team's token issues others only if it manages teams: $creator", ({ teamId, team, want }) => {
+  const teams = [{ id: "web", name: "web", organization: "acme", rights: [], ...team }];
+  expect(mayIssueTeamTokens({ role: "member", teamId, teams }, "acme")).toBe(want);
 });
 
 it.each([

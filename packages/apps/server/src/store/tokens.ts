@@ -5,7 +5,7 @@ import { anyOf, now, rowsOf } from "../database/expressions.js";
 import type { Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
-import type { Grant, Holder } from "../security/access.js";
+import { type Grant, type Holder, may } from "../security/access.js";
 import { owners } from "../security/permissions.js";
 
 /** A token as lists show it. */
@@ -101,6 +101,11 @@ export async function checkMayIssue(store: Store, creator: TokenRecord): Promise
       403,
       "Such a token would keep its role when the organization's token is replaced. Create a team's token, or use an administrator's.",
     );
+}
+
+/** A team's tokens outlive their creator. So being of the team is enough for a person, but not for one of those tokens. */
+export function mayIssueTeamTokens(creator: Token, organization: string): boolean {
+  return creator.teamId === null || may(creator, "manage-teams", { organization });
 }
 
 /**

@@ -5,7 +5,7 @@ import { may } from "../security/access.js";
 import { organizationRights, owners } from "../security/permissions.js";
 import { listMembers } from "../store/team-members.js";
 import { listTeams, type Team } from "../store/teams.js";
-import { listSharedTokens } from "../store/tokens.js";
+import { listSharedTokens, mayIssueTeamTokens } from "../store/tokens.js";
 import { apiForm, deleteButton, switchField, textField } from "./api-forms.js";
 import { ago, type Html, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
@@ -58,10 +58,10 @@ async function memberSection({ database }: AuthenticatedRequest, team: Team): Pr
   return html`<h2>Members</h2>${table(["Name", "Confirmed by the identity provider"], rows, empty, "even")}`;
 }
 
-/** With this on, a token can create another one, which outlives it. */
+/** With this on, a member can create a token, which outlives their membership. */
 function tokenSwitch(isOn: boolean): Html {
   return switchField(
-    "Its members and tokens may create and revoke the team's tokens",
+    "Its members may create and revoke the team's tokens, and its tokens may revoke them",
     "allow-member-token-management",
     isOn,
   );
@@ -92,6 +92,7 @@ async function tokenSection(request: AuthenticatedRequest, { id, organization }:
       deleteButton(request, `/authentication-tokens/${each.id}`, "this token"),
     ]);
   const form = { heading: "New token", button: "Create" };
+  const description = textField("Description", "description");
   return html`<h2>Tokens</h2>${table(["Token", "Expires", ""], rows, "The team has no token.")}
-    ${apiForm(request, `POST /teams/${id}/authentication-tokens`, form, textField("Description", "description"))}`;
+    ${mayIssueTeamTokens(request.token, organization) && apiForm(request, `POST /teams/${id}/authentication-tokens`, form, description)}`;
 }
