@@ -2,6 +2,7 @@
 
 import { inspect } from "node:util";
 import { formatAbsResourceInstance } from "@landform/addrs";
+import { type PathMarks, plainKey } from "@landform/cty";
 import {
   isJsonArray,
   isJsonObject,
@@ -12,6 +13,7 @@ import {
 } from "@landform/json-output";
 import {
   concealedOutputs,
+  concealedState,
   concealIfRecordIsLost,
   hasCurrentRecord,
   hideKeys,
@@ -21,7 +23,6 @@ import {
   type Project,
   SchemaCatalog,
   schemasForCopies,
-  shownState,
   withRecordedMarks,
   withSecrets,
 } from "@landform/project";
@@ -55,13 +56,9 @@ export function storedAddresses(state: State, project: Project): readonly string
 export async function storedResources(state: State, project: Project, call: Call): Promise<readonly StateResource[]> {
   const schemas = await SchemaCatalog.forState(project, state);
   call.check(schemas.problems);
-  const objectsIn = (each: State): readonly ResourceValues[] => {
-    const { values } = call.take(stateDocument(each, schemas, project.dialect));
-    return values === undefined ? [] : currentObjects(values.root_module);
-  };
-  const objects = objectsIn(state);
-  const shown = objectsIn(shownState(state, project, schemas));
-  const concealed = new Map(shown.map(({ address, sensitive_values: marks }) => [address, marks]));
+  const { values: document } = call.take(stateDocument(state, schemas, project.dialect));
+  const objects = document === undefined ? [] : currentObjects(document.root_module);
+  const concealed = concealedPathsByAddress(concealedState(state, project, schemas));
   return objects.map(({ address, mode, type, provider_name, tainted = false, values = {}, sensitive_values }) => {
     const attributes = plainAttributes(values, sensitive_values, concealed.get(address));
     const resource = { address, mode, type, provider: provider_name, isTainted: tainted, values: attributes };
@@ -70,22 +67,29 @@ export async function storedResources(state: State, project: Project, call: Call
   });
 }
 
-/** An object's attributes. Those that have `true` anywhere in `sensitive` are hidden, and with `concealed` only from logging. */
+/** An object's attributes. Those that have `true` anywhere in `sensitive` are hidden, and with a `concealed` part only from logging. */
 export function plainAttributes(
   values: Readonly<Record<string, Json>>,
   sensitive: Json | undefined,
-  concealed?: Json,
+  concealed: readonly PathMarks[] = [],
 ): PlainObject {
-  const isMarked = (marks: Json | undefined, name: string): boolean =>
-    hasTrue(isJsonObject(marks) ? marks[name] : marks);
   return withSecrets(
     Object.entries(values).map(([name, json]) => ({
       name,
       json,
-      isSensitive: isMarked(sensitive, name),
-      isConcealed: isMarked(concealed, name),
+      isSensitive: hasTrue(isJsonObject(sensitive) ? sensitive[name] : sensitive),
+      isConcealed: concealed.some(({ path: [step] }) => step === undefined || plainKey(step) === name),
     })),
   );
+}
+
+function concealedPathsByAddress({ resources }: State): ReadonlyMap<string, readonly PathMarks[]> {
+  const paths = new Map<string, readonly PathMarks[]>();
+  for (const { module, resource, instances } of resources.values())
+    for (const [key, { current }] of instances)
+      if (current?.concealed?.length)
+        paths.set(formatAbsResourceInstance({ module, resource, key }), current.concealed);
+  return paths;
 }
 
 function loggedAs<T extends object>(value: T, shown: T): T {

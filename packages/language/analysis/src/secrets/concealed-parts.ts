@@ -186,7 +186,7 @@ function namesOf(path: Path): readonly (string | undefined)[] {
 
 /** By the address of the resource's block, and then by the key of an instance. */
 function copyTaints(copies: NonNullable<Sources["copies"]>): ReadonlyMap<string, Taint> {
-  const taints = new Map<string, Taint>();
+  const taints = new Map<string, Taint[]>();
   for (const { address, paths } of copies.filter((each) => each.paths.length > 0)) {
     const block = formatConfigResource(configResourceOf(address));
     const found = paths.map(({ path, marks }) =>
@@ -195,9 +195,9 @@ function copyTaints(copies: NonNullable<Sources["copies"]>): ReadonlyMap<string,
         secretLabelsOf(marks)[0] ?? false,
       ),
     );
-    taints.set(block, union([taints.get(block) ?? false, ...found]));
+    taints.getOrInsert(block, []).push(...found);
   }
-  return taints;
+  return new Map(Array.from(taints, ([block, found]) => [block, union(found)]));
 }
 
 /**

@@ -32,15 +32,17 @@ export function shownState(stored: State, project: ShownProject, schemas: Schema
 /** `stored`, concealed wherever it has a secret that is not marked as sensitive. */
 export function concealedState(stored: State, project: ShownProject, schemas: SchemaCatalog): State {
   const state = withSecretArguments(withRecordedMarks(stored, project), project, schemas);
-  const parts = partsOf(state, project, schemas);
+  const search = searchOnce(schemas);
+  const parts = partsOf(state, project, schemas, { search });
   const isLost = marksOf(project)?.hasLostRecord === true;
   const resources = mapValues(state.resources, (resource) => {
     const inArguments = parts?.argumentsOf(resource) ?? [];
     return mapObjects(resource, (object) => {
       // The marks of a remote state name its secret outputs, while the configuration only tells that it has some.
       const isExact = resource.resource.type === "terraform_remote_state" && object.concealed !== undefined;
-      const marked = { ...object, concealed: [...(object.concealed ?? []), ...(isExact ? [] : inArguments)] };
-      const concealed = concealedIn(marked, resource, schemas);
+      const added = isExact ? [] : inArguments;
+      const marked = added.length === 0 ? object : { ...object, concealed: [...(object.concealed ?? []), ...added] };
+      const concealed = search(marked, resource);
       return { ...object, concealed: isLost ? [...concealed, ...allAttributes(object)] : concealed };
     });
   });
@@ -172,13 +174,13 @@ function partsOf(
   state: State,
   project: ShownProject,
   schemas: SchemaCatalog,
-  { ignoresNonsensitive = false } = {},
+  { ignoresNonsensitive = false, search = searchOnce(schemas) } = {},
 ): ConcealedParts | undefined {
   const copies = [...state.resources.values()].flatMap((resource) =>
     [...resource.instances].flatMap(([key, { current, deposed }]) =>
       [...(current ? [current] : []), ...deposed.values()].map((object) => ({
         address: { module: resource.module, resource: resource.resource, key },
-        paths: concealedIn(object, resource, schemas),
+        paths: search(object, resource),
       })),
     ),
   );
@@ -189,6 +191,12 @@ function partsOf(
     isNewlyMarked: markedSinceRecord(project, state),
     ignoresNonsensitive,
   });
+}
+
+/** `concealedIn`, which decodes and searches an object only the first time. */
+function searchOnce(schemas: SchemaCatalog): (object: StoredObject, resource: ResourceState) => readonly PathMarks[] {
+  const found = new Map<StoredObject, readonly PathMarks[]>();
+  return (object, resource) => found.getOrInsertComputed(object, () => concealedIn(object, resource, schemas));
 }
 
 /** The places of an object that are concealed and not sensitive, with the copies that its provider has made. */
