@@ -72,7 +72,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
       ["locks", "migration", "operations", "encryption-of-directory.ts"],
       ["dialect-choice"],
       ["plan"],
-      ["run-operation.ts", "remote"],
+      ["run-operation.ts", "remote", "shown-state"],
       ["draw-project.ts", "moves", "run", "test-runner"],
       ["history", "init", "test-coverage", "views", "watch"],
       ["index.ts"],

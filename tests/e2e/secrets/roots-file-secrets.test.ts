@@ -57,16 +57,31 @@ describe("stays hidden", () => {
     const { run, directory } = setUp(giving(marked));
     const views = [
       "-root=app output",
+      "-chdir=app output",
       "-chdir=app show",
       "output -all",
       "list",
       "lint -all -json",
       "plan -all -destroy",
     ];
-    // The list of outputs fails if it hides one that is not declared sensitive.
-    const codes = { "lint -all -json": 2, "-root=app output": 1 };
+    const codes = { "lint -all -json": 2 };
     for (const line of [...lines, ...views]) expect(await run(line, codes[line] ?? 0), line).not.toContain(secret);
     expect(readFileSync(path.join(directory, "app/terraform.tfstate"), "utf8")).toContain(secret);
+  });
+
+  // A plan of 0.11 has no marks for the secret either.
+  it.each([
+    ["-root=app plan -out=a.plan", "-root=app apply a.plan"],
+    ["apply -all -auto-approve", "plan -all -out=a.plan", "apply -all a.plan"],
+  ])("after a plan that was saved before the mark: %s", async (...lines) => {
+    const { run, write } = setUp(giving(`"${secret}"`), { "app/size.tf": 'output "size" { value = var.size }' });
+    for (const line of lines.slice(0, -1)) await run(line);
+    write({ "landform.roots.hcl": giving(marked) });
+    for (const line of [lines.at(-1), "-root=app output", "-chdir=app output", "-chdir=app show"]) {
+      const shown = await run(line);
+      expect(shown, line).toContain("size-1");
+      expect(shown, line).not.toContain(secret);
+    }
   });
 
   it("beside an input block", async () => {
@@ -116,6 +131,14 @@ describe("changes nothing else", () => {
     ["a sensitive variable", giving(marked), repeated("input = var.p", "sensitive = true"), "1 to add"],
   ])("%s", async (_, roots, files, want) => {
     expect(await setUp(roots, files).run("plan -all")).toContain(want);
+  });
+
+  it("the list of outputs fails for one that also has another secret", async () => {
+    const mixed = `resource "terraform_data" "b" { input = sensitive("other-Secret-1") }
+output "mixed" { value = [var.p, terraform_data.b.output] }`;
+    const { run } = setUp(giving(marked), { "app/mixed.tf": mixed });
+    await run("-root=app apply -auto-approve");
+    expect(await run("-root=app output", 1)).toContain('The list hides "mixed".');
   });
 
   it("marking an applied value plans no change", async () => {

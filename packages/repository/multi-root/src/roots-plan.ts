@@ -113,6 +113,7 @@ export type RootLink = {
       readonly output: string;
       /** Whether only the value's elements are secret, and its keys are not. */
       readonly hasPlainKeys?: boolean;
+      readonly isFromRootsFile?: boolean;
     }
   // The outputs reach the unit's configuration. The variables that take a secret from there have their own links.
   | { readonly kind: "dependency" }

@@ -195,6 +195,16 @@ export {
   validateProject,
 } from "./run-operation.js";
 export { announcePlan } from "./running-plans.js";
+export {
+  concealedOutputs,
+  concealedState,
+  concealIfRecordIsLost,
+  lostRecord,
+  outputsAfter,
+  schemasForCopies,
+  secretLabelsInState,
+  shownState,
+} from "./shown-state/shown-state.js";
 export type { StateCopy } from "./state/copy-history.js";
 export { discardAddresses } from "./state/discard-addresses.js";
 export { findLocking } from "./state/find-locking.js";
@@ -235,7 +245,7 @@ export {
 } from "./test-runner/test-project.js";
 export { openLoader, timeLimitMs } from "./typescript-loader.js";
 export { unitFileIn } from "./unit-file.js";
-export type { AskVariable, VariableOption } from "./variable-option.js";
+export { type AskVariable, isRootsFileLabel, rootsFileLabel, type VariableOption } from "./variable-option.js";
 export { appliedSummary } from "./views/applied-summary.js";
 export { causeSteps } from "./views/cause-steps.js";
 export { deferredBlocks, deferredLine, nextRoundLine } from "./views/deferred-note.js";
@@ -257,15 +267,5 @@ export { actionInProgress, failureText, formatSeconds, progressText } from "./vi
 export { redactedDocument } from "./views/redacted-document.js";
 export { resultLine } from "./views/result-line.js";
 export { loadReviewViews, type ReviewOptions, type ViewOptions } from "./views/review-views.js";
-export {
-  concealedOutputs,
-  concealedState,
-  concealIfRecordIsLost,
-  lostRecord,
-  outputsAfter,
-  schemasForCopies,
-  secretLabelsInState,
-  shownState,
-} from "./views/shown-state.js";
 export { standingLines } from "./views/standing-lines.js";
 export { concealUndeclaredCopies } from "./views/undeclared-copies.js";

@@ -29,6 +29,8 @@ export interface StateMarks {
   onPlanRead(plan: MarkedPlan): void;
   /** The copy for a saved plan. It adds the secrets that the plan has received, since no data source is read again. */
   forSavedPlan(plan: MarkedPlan): string | undefined;
+  /** Whether the saved plan is older than the secret of a variable, and so has no marks for it. */
+  planLacksMarks(root: ModuleNode): boolean;
   /** The text for the snapshot that an apply has left. Undefined if none is needed. */
   afterApply(applied: AppliedState): string | undefined;
   /** The state with `concealed` set on those objects and outputs. */
@@ -122,4 +124,6 @@ export interface AppliedState {
   readonly stored: StateFile;
   /** It has failed, or has saved only what its plan has read. */
   readonly isPartial: boolean;
+  /** The plan lacks marks, so `state` has those that following the references gives. There may be more. */
+  readonly isInferred?: boolean;
 }

@@ -21,5 +21,16 @@ export function sensitiveInputsOf(options: readonly VariableOption[] = []): Read
   return new Map(options.flatMap((option) => (option.kind === "file" ? [...(option.secrets ?? [])] : [])));
 }
 
+const ofRootsFile = " of the roots file";
+
+/** The label of what comes from such a value. A record of marks keeps it for the commands that read no roots file. */
+export function rootsFileLabel(variable: string): string {
+  return `the secret in var.${variable}${ofRootsFile}`;
+}
+
+export function isRootsFileLabel(secretLabel: string): boolean {
+  return secretLabel.endsWith(ofRootsFile);
+}
+
 /** Ask the user for the value of a root variable, as text; `undefined` when there is no answer. */
 export type AskVariable = (variable: VariableConfig) => Promise<string | undefined>;

@@ -1,7 +1,7 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf, languageHas, languageOf, withoutLowerBound } from "@landform/dialect";
-import { lostRecord, secretInOutputs } from "@landform/project";
-import type { State } from "@landform/state";
+import { isRootsFileLabel, lostRecord, secretInOutputs } from "@landform/project";
+import type { OutputState, State } from "@landform/state";
 import type { ViewContext } from "./view-context.js";
 
 /** Whether a list of outputs hides the copies of secrets. A link named after another tool prints what that tool does. */
@@ -15,7 +15,7 @@ export function listHidesCopies({ dialect, showSensitive }: ViewContext): boolea
  */
 export function hiddenOutputErrors({ dialect }: ViewContext, outputs: State["outputs"]): readonly Diagnostic[] {
   const hidden = [...outputs].filter(
-    ([name, each]) => !each.sensitive && secretInOutputs(new Map([[name, each]])) !== undefined,
+    ([name, each]) => !isCalledSensitive(each) && secretInOutputs(new Map([[name, each]])) !== undefined,
   );
   const names = hidden
     .filter(([, { secretLabels }]) => !secretLabels?.includes(lostRecord))
@@ -32,4 +32,9 @@ export function hiddenOutputErrors({ dialect }: ViewContext, outputs: State["out
     : ", or wrap its value in nonsensitive() if it is no secret";
   const detail = `The list hides ${names.sort().join(", ")}. Add "sensitive = true" to each such output${unmark}, and apply. ${readOne}`;
   return [{ severity: "error", summary: "Output comes from a secret", detail }];
+}
+
+/** Whether the user has called it sensitive: in its block, or in the roots file for each secret that it uses. */
+function isCalledSensitive({ sensitive, secretLabels = [] }: OutputState): boolean {
+  return sensitive || (secretLabels.length > 0 && secretLabels.every(isRootsFileLabel));
 }

@@ -104,6 +104,19 @@ it.each([
   expectHidden({ outcome: await opened[name].apply(options) });
 });
 
+it("hides the outputs of a plan that was saved before the roots file marked the value", async () => {
+  const roots = fromRootsFile["landform.roots.hcl"];
+  const files = { "landform.roots.hcl": roots.replace("sensitive", ""), "app/main.tf": variable };
+  const output = { "app/key.tf": 'output "key" { value = upper(var.key) }' };
+  const directory = temporaryDirectory({ ...files, ...output }, onTestFinished);
+  await using earlier = await open({ directory, root: "app", env });
+  const bytes = await (await earlier.plan()).bytes();
+  writeFileSync(path.join(directory, "landform.roots.hcl"), roots);
+  await using project = await open({ directory, root: "app", env });
+  const savedAgain = await (await project.loadPlan(bytes)).bytes();
+  expectHidden({ outcome: await project.apply(savedAgain), outputs: await project.outputs() });
+});
+
 it("keeps a concealed attribute an ordinary property", async () => {
   const { project } = await applied(fromRootsFile);
   const [{ values }] = await project.state.resources();

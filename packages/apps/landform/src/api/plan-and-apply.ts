@@ -225,9 +225,9 @@ export async function loadPlan(runner: Runner, call: Call, file: string | Uint8A
   const opened = await openPlanFile(file, { ...projectOptions, toApply: true });
   call.sources = opened.value?.project.lookup;
   const { project: loaded, plan, schemas }: PlanContent = call.take(opened);
-  const hasOwnMarks =
-    loaded.otherStates === undefined && (plan.metadata.marks ?? plan.metadata.rootRecord) !== undefined;
-  const project = hasOwnMarks
+  const { marks, rootRecord } = plan.metadata;
+  const needsMarks = loaded.otherStates === undefined && (marks ?? rootRecord ?? loaded.sensitiveInputs) !== undefined;
+  const project = needsMarks
     ? (await import("@landform/multi-root/other-states")).withSavedPlanSecretsMasked(loaded, plan)
     : loaded;
   await findUnreadSecrets(project, plan);

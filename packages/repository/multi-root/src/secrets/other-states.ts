@@ -84,7 +84,7 @@ function createSecretMaskingHooks(links: RootLink[], reads: StateReads, given?: 
       // An `input` block overrides the roots file's value, and has its own link.
       for (const [variable, value] of inputs)
         if (!links.some((link) => link.kind === "variable" && link.variable === variable))
-          links.push(linkForSecretVariable(variable, hasPlainKeys(value)));
+          links.push({ ...linkForSecretVariable(variable, hasPlainKeys(value)), isFromRootsFile: true });
     },
     secrets: () => receivedSecrets(links),
     completeRead(instance, result) {

@@ -1,4 +1,5 @@
 import type { ReceivedSecrets } from "@landform/analysis";
+import { rootsFileLabel } from "@landform/project";
 import { stateReaders } from "@landform/repository/states";
 import type { RootLink } from "../roots-plan.js";
 
@@ -8,7 +9,10 @@ export function blockOf(address: string): string {
 }
 
 /** A `RootLink` that marks a variable as secret without naming the root that supplies it. */
-export function linkForSecretVariable(variable: string, hasPlainKeys = false): RootLink {
+export function linkForSecretVariable(
+  variable: string,
+  hasPlainKeys = false,
+): RootLink & { readonly kind: "variable" } {
   return { kind: "variable", variable, root: "", output: variable, secretOutputs: [variable], hasPlainKeys };
 }
 
@@ -18,6 +22,7 @@ export function describeSecret(link: RootLink, output: string): string {
   if (link.isUnread && link.kind === "remoteState")
     return `the unread state of ${link.root || blockOf(link.address)}, which may have secrets`;
   if (link.root !== "") return `the output "${output}" of ${link.root}`;
+  if (link.kind === "variable" && link.isFromRootsFile) return rootsFileLabel(link.variable);
   return link.kind === "variable" ? `the secret in var.${link.variable}` : `the output "${output}" of ${link.address}`;
 }
 

@@ -39,7 +39,8 @@ export function appliedMarks(
   const { stored: old } = earlier;
   // A run that does not follow the secrets from outside cannot know where they are.
   const isBlind =
-    sources === undefined && (earlier.inputs.length > 0 || [...state.resources.values()].some(isRemoteState));
+    applied.isInferred === true ||
+    (sources === undefined && (earlier.inputs.length > 0 || [...state.resources.values()].some(isRemoteState)));
   const isWhole = !applied.isPartial && !isBlind && evaluatesAllObjects(plan);
   const isSecretKey = sources?.keyTest(root);
   const keys = instancesOf(state)
@@ -79,7 +80,7 @@ export function readPlaces(sources: SecretSources | undefined): ReadonlyMap<stri
 }
 
 function objectPlaces(
-  { plan, state }: AppliedState,
+  { plan, state, isInferred }: AppliedState,
   { stored, saved }: EarlierMarks,
   read: ReadonlyMap<string, readonly Place[]>,
   isWhole: boolean,
@@ -91,7 +92,7 @@ function objectPlaces(
     const { change, previousAddress = address } = planned.get(formatAbsResourceInstance(address)) ?? {};
     // An unchanged object still carries the marks that were read with the state. Use only the plan's, so that
     // `nonsensitive` can remove a mark.
-    const applied = change?.action === "no-op" ? [] : (current?.concealed ?? []);
+    const applied = change?.action === "no-op" && !isInferred ? [] : (current?.concealed ?? []);
     const marked = [...applied, ...(change ? concealedPaths(change.after) : [])];
     const isData = address.resource.mode === "data";
     const isEvaluated = isWhole && deposed.size === 0 && (change !== undefined || isData);

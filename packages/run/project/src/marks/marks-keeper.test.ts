@@ -121,6 +121,15 @@ it.each([
   expect(keeperOf(stored, sources).newlyMarked(root, stateWith({}))("a.b", "key")).toBe(want);
 });
 
+it.each([
+  ['variable "k" {}', true],
+  ['variable "k" { sensitive = true }', false],
+  ['variable "k" { ephemeral = true }', false],
+  ["", false],
+])("a saved plan that is older than the secret of %j lacks marks: %s", async (source, want) => {
+  expect(keeperOf(version, { unplannedVariables: () => ["k"] }).planLacksMarks(await rootOf(source))).toBe(want);
+});
+
 describe("instance keys", () => {
   const shown = (keeper, ...keys) =>
     keys.map((key) => keeper.shownKey(key, "a.b", root).replace("sensitive value ", ""));

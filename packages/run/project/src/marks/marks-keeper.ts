@@ -155,6 +155,11 @@ export class MarksKeeper implements StateMarks {
     });
   }
 
+  planLacksMarks({ module }: ModuleNode): boolean {
+    const variables = this.#sources?.unplannedVariables().flatMap((name) => module.variables.get(name) ?? []) ?? [];
+    return variables.some(({ sensitive, ephemeral }) => !sensitive && !ephemeral);
+  }
+
   afterApply(applied: AppliedState): string | undefined {
     const { root, plan, state, stored } = applied;
     const copy = decodeRecord(plan.metadata.marks);

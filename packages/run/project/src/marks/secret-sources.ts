@@ -28,4 +28,6 @@ export interface SecretSources {
     saved: readonly unknown[] | undefined,
     markedOutputs: (reader: AbsResourceInstance) => readonly string[],
   ): void;
+  /** The variables that take a secret now, and took none when the restored plan was made. */
+  unplannedVariables(): readonly string[];
 }

@@ -1,7 +1,7 @@
 import { valueJson } from "@landform/json-output";
 import { expect, it } from "vitest";
 import { attribute, blockOf } from "../../../../language/schema/src/testing.js";
-import { remoteState, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
+import { remoteState, safe, stateOf } from "../shown-state/testdata/vault-fixture.mjs";
 import { assumeReceivedSecrets, findReceivedSecrets, findUnreadSecrets } from "./find-received-secrets.js";
 
 const schema = { version: 0, block: blockOf({ backend: attribute("required") }) };

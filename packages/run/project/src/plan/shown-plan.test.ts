@@ -1,7 +1,7 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import { asMap, containsMark, nullValue, objectValue, stringValue } from "@landform/cty";
 import { expect, it } from "vitest";
-import { projectOf as configured, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
+import { projectOf as configured, safe, stateOf } from "../shown-state/testdata/vault-fixture.mjs";
 import { documentHasOldValues, shownPlan } from "./shown-plan.js";
 
 const object = (label) => objectValue(new Map([["label", stringValue(label)]]));

@@ -1,11 +1,15 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
+import type { State } from "@landform/state";
 import { holdsSecret } from "../marks/holds-secret.js";
 import { keepMarks } from "../marks/keep-marks.js";
 import { type AppliedState, marksOf } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-metadata.js";
+import type { Project } from "../project.js";
+import { SchemaCatalog } from "../providers/schema-catalog.js";
 import { saveRefreshed } from "../run-operation.js";
+import { concealedState } from "../shown-state/shown-state.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyApproved, type CountedApply } from "./apply-approved.js";
 import { countApplied } from "./apply-counts.js";
@@ -48,8 +52,15 @@ export async function saveMarks(
   if (marksOf(project) === undefined && !holdsSecret(outcome.state, outcome.plan.changes)) return;
   const { lineage, serial } = outcome.plan.metadata;
   const marks = await keepMarks(project, { lineage, serial });
-  const warnings = await session.marks.save(marks.afterApply({ ...outcome, root: project.root, stored }));
+  const { root } = project;
+  const isInferred = marks.planLacksMarks(root);
+  const state = isInferred ? await withInferredMarks(outcome.state, project) : outcome.state;
+  const warnings = await session.marks.save(marks.afterApply({ ...outcome, state, isInferred, root, stored }));
   if (warnings.length > 0) hooks.report(warnings, "apply");
+}
+
+async function withInferredMarks(state: State, project: Project): Promise<State> {
+  return concealedState(state, project, await SchemaCatalog.forState(project, state));
 }
 
 const nothingToRefresh: Diagnostic = {

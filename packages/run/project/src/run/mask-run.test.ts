@@ -3,7 +3,7 @@ import { dynamicNull, objectValue, stringValue } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { emptyState } from "@landform/state";
 import { describe, expect, it } from "vitest";
-import { remoteState, safe, stateOf } from "../views/testdata/vault-fixture.mjs";
+import { remoteState, safe, stateOf } from "../shown-state/testdata/vault-fixture.mjs";
 import { maskedHooks } from "./mask-run.js";
 
 const hidden = "(sensitive value)";

@@ -2,8 +2,8 @@ import { concealingMarks, markAtPaths, stringValue } from "@landform/cty";
 import { emptyState } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { objectOf } from "../../../../language/schema/src/testing.js";
+import { projectOf, safe, safeSchema, schemas, stateOf } from "../shown-state/testdata/vault-fixture.mjs";
 import { holdsSecret, secretInOutputs, secretInPlan, secretInPlanDocument, secretInState } from "./find-secret.js";
-import { projectOf, safe, safeSchema, schemas, stateOf } from "./testdata/vault-fixture.mjs";
 
 it.each([
   ["x", true, true],

@@ -23,7 +23,7 @@ import { isEmpty } from "../empty-json.js";
 import { hasHiddenKeys } from "../plan/hidden-keys.js";
 import { documentHasOldValues } from "../plan/shown-plan.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
-import { type ShownProject, shownState } from "./shown-state.js";
+import { type ShownProject, shownState } from "../shown-state/shown-state.js";
 
 export function secretInOutputs(outputs: State["outputs"]): string | undefined {
   const [name] =

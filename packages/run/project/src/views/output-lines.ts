@@ -1,5 +1,6 @@
 import { givenSecret, secretPaths } from "@landform/plan";
-import type { OutputState, State } from "@landform/state";
+import type { State } from "@landform/state";
+import { concealOutputs } from "../shown-state/conceal-outputs.js";
 import { formatValue } from "./format-value.js";
 
 type Outputs = State["outputs"];
@@ -20,19 +21,6 @@ export function concealSecretOutputs(outputs: Outputs, secrets: readonly string[
   if (secrets.length === 0) return outputs;
   const pathsIn = secretPaths(secrets);
   return concealOutputs(outputs, (_, { value }) => (pathsIn(value).length > 0 ? givenSecret : undefined));
-}
-
-/** Conceal each visible output for which `labelOf` names a secret. */
-export function concealOutputs(
-  outputs: Outputs,
-  labelOf: (name: string, output: OutputState) => string | undefined,
-): Outputs {
-  return new Map(
-    Array.from(outputs, ([name, output]) => {
-      const secretLabel = output.sensitive || output.concealed ? undefined : labelOf(name, output);
-      return [name, secretLabel === undefined ? output : { ...output, concealed: true, secretLabels: [secretLabel] }];
-    }),
-  );
 }
 
 /** The labels of the outputs that are hidden although they are not sensitive. */

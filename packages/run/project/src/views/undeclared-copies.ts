@@ -4,9 +4,9 @@ import { isPlainWord, secretPaths } from "@landform/plan";
 import type { ResourceState, State } from "@landform/state";
 import { remoteStatesIn } from "../plan/find-received-secrets.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
-import { concealOutputs } from "./output-lines.js";
-import type { ShownProject } from "./shown-state.js";
-import { mapObjects, mapValues, objectsOf, storedValue, stringsIn } from "./stored-objects.js";
+import { concealOutputs } from "../shown-state/conceal-outputs.js";
+import type { ShownProject } from "../shown-state/shown-state.js";
+import { mapObjects, mapValues, objectsOf, storedValue, stringsIn } from "../shown-state/stored-objects.js";
 
 const secretLabel = "the outputs of another state";
 

@@ -33,6 +33,7 @@ export function sourcesOf({ outputs = [], inputs, keys = [], ...members } = {}) 
     readOutputs: () => new Map([[reader, new Map(outputs.map((name) => [name, `output ${name}`]))]]),
     keyTest: () => (key) => keys.includes(key),
     hasSecretForEach: () => keys.length > 0,
+    unplannedVariables: () => [],
     save: () => [{ outputs }],
     ...members,
   };

@@ -10,7 +10,7 @@ import { markedSinceRecord, marksOf, withRecordedMarks } from "../other-states.j
 import type { ViewedProject } from "../plan/shown-plan.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
-import { concealOutputs } from "./output-lines.js";
+import { concealOutputs } from "./conceal-outputs.js";
 import { mapObjects, mapValues, objectsOf, storedValue, stringsIn } from "./stored-objects.js";
 
 export type ShownProject = Pick<Project, "root" | "dialect"> & ViewedProject;
@@ -142,7 +142,9 @@ export async function outputsAfter(
   { isRefresh = false } = {},
 ): Promise<State["outputs"]> {
   const isPartial = plan.targets.length + plan.excludes.length + plan.deferred.length > 0 || plan.invoke !== undefined;
-  if (plan.mode === "normal" && !isPartial && !isRefresh) return withRecordedMarks(state, project).outputs;
+  const isUnmarked = marksOf(project)?.planLacksMarks(project.root) === true;
+  if (plan.mode === "normal" && !isPartial && !isRefresh && !isUnmarked)
+    return withRecordedMarks(state, project).outputs;
   return concealedOutputs(state, project, await schemasForCopies(project, state));
 }
 
