@@ -289,6 +289,19 @@ describe("a removed block", () => {
     expectSilence(await repo.plan());
   });
 
+  it("notices a new path in a stack file, and moves the unit's state", async () => {
+    const stack = (name) => ({
+      "live/terragrunt.stack.hcl": `unit "a" {\n source = "../units/a"\n path = "${name}"\n}`,
+    });
+    const [from, to] = ["live/.terragrunt-stack/old", "live/.terragrunt-stack/new"];
+    const repo = await setUp({ ...shared, ...unit("units/a", "", thing("a")), ...stack("old") });
+    repo.commit(stack("new"));
+    expect(await (await repo.plan()).summaryText()).toContain(`looks like the removed ${from}`);
+    repo.commit({ [file]: moved(from, to) });
+    await repo.apply();
+    expect([repo.calls, repo.names(from), repo.names(to)]).toEqual([[], [], ["a"]]);
+  });
+
   it("destroys the unit of a stack file, and leaves a root that becomes an instance its objects", async () => {
     const stack = (...names) =>
       names.map((name) => `unit "${name}" {\n source = "../units/${name}"\n path = "${name}"\n}\n`).join("");
