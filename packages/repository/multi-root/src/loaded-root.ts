@@ -1,4 +1,4 @@
-import type { Diagnostic } from "@landform/diagnostics";
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { LoadedSource } from "@landform/repository/states";
 import type { OutputState } from "@landform/state";
 import type { Root } from "./root.js";
@@ -19,3 +19,11 @@ export interface LoadedRoot extends Root, LoadedSource {
 }
 
 export type Outputs = ReadonlyMap<string, OutputState>;
+
+export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
+  readonly hasResources?: boolean;
+  /** Whether the state has managed objects, or an interrupted run may have created some. */
+  readonly mayHaveObjects?: boolean;
+  /** The name of the root's workspace, if there are no outputs because it does not exist. */
+  readonly missingWorkspace?: string;
+}

@@ -4,7 +4,7 @@ import type { InitOptions, PlanToReview, Project } from "@landform/project";
 import type { OpenRound } from "@landform/project/watch";
 import type { UnitDefinition } from "@landform/repository/picture";
 import type { Filter, StackComponent, Unit, UnitSource } from "@landform/terragrunt";
-import type { LoadedRoot, Outputs } from "./loaded-root.js";
+import type { LoadedRoot, Outputs, StoredOutputs } from "./loaded-root.js";
 import type { Root, RootsRun } from "./root.js";
 import type { RootLink } from "./roots-plan.js";
 
@@ -52,6 +52,8 @@ export interface RenderedUnit {
 export interface RootUnit extends UnitDefinition, UnitCommands {
   /** The unit's configuration, evaluated without the outputs of other units. Undefined after errors. */
   readonly described: Unit | undefined;
+  /** Reads the unit's state, as for a `dependency` block. */
+  readonly readStored: () => Promise<StoredOutputs>;
   /** The `stack` and `unit` blocks that have generated this unit, outermost first. */
   readonly generatedBy?: readonly StackComponent[];
   /** The unit's source, which is often known even if the configuration has errors. */

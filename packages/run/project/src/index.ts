@@ -234,6 +234,7 @@ export type { StateOptions } from "./state/state-options.js";
 export { StateSession } from "./state/state-session.js";
 export { writerExcerptOf, writerOf } from "./state/state-writer.js";
 export { settlingSteps } from "./state/unknown-creates.js";
+export { countObjects } from "./state/writer.js";
 export { staticEvaluationContext } from "./static-evaluation.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";

@@ -151,14 +151,10 @@ export const plan = rootsCommand({
   },
 });
 
-const destroyCaution =
-  "Caution: -with-dependencies also destroys what the selected roots depend on, such as a network that other roots still use. To check first, run plan -all -destroy with the same selection.";
-
 function applyCommand(name: "apply" | "destroy"): Command {
   return rootsCommand({
     synopsis: name === "apply" ? "apply -all [options] [PLAN]" : "destroy -all [options]",
     summary: name === "apply" ? "Apply every root in dependency order" : "Destroy every root, dependents first",
-    ...(name === "destroy" && { caution: destroyCaution }),
     options: [
       { flag: "-auto-approve", text: "Do not ask for approval, in any round." },
       ...(name === "apply" ? [eachOption, outDirOption] : []),

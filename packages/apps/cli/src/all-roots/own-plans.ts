@@ -51,8 +51,7 @@ export async function openOwn(job: Job, files: OwnPlanFiles): Promise<RootsPlan 
   const ignored = declaredFlagNames(({ step }) => step === "plan").find((name) => given.has(name));
   if (ignored !== undefined) return refuseWithSavedPlan(context, ignored);
   const set = await withRemovedRoots(job);
-  const names = set && (await selectNames(set, selection, run));
-  return set && names && openPerRootPlanFiles(set, names, files, run);
+  return set && openPerRootPlanFiles(set, selection, files, run);
 }
 
 /** The roots with the removed ones that the command destroys. Undefined after errors, which have been shown. */

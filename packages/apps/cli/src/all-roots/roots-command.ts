@@ -78,7 +78,7 @@ export const commonOptions: readonly OptionHelp[] = [
   { flag: "-changed-since=REV", text: "Select the roots that read a file which differs from this Git revision." },
   {
     flag: "-with-dependencies",
-    text: "Add the roots that the selected ones depend on. A destroy then destroys those too.",
+    text: "Add the roots that the selected ones depend on. A destroy keeps those that other roots with objects depend on.",
   },
   { flag: "-with-dependents", text: "Add the roots that depend on the selected ones." },
   filterOption,

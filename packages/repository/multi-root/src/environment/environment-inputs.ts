@@ -3,8 +3,9 @@ import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform
 import { formatValue } from "@landform/hcl";
 import type { ProjectOptions, VariableOption } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
-import { readOutputs, type StoredOutputs } from "../link/load-root.js";
+import { readOutputs } from "../link/load-root.js";
 import { missingOutputAdvice, missingWorkspaceNote, secretNames } from "../link/upstream.js";
+import type { StoredOutputs } from "../loaded-root.js";
 import { openProjectForState } from "../moves/read-state.js";
 import { openRootsNamed } from "../open-roots.js";
 import type { RootsOptions } from "../roots-options.js";

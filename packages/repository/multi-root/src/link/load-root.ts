@@ -1,9 +1,10 @@
 import { stateLocation } from "@landform/backends";
-import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import {
   assumeReceivedSecrets,
   concealedOutputs,
   concealIfRecordIsLost,
+  countObjects,
   findReceivedSecrets,
   hasCurrentRecord,
   openProject,
@@ -17,7 +18,7 @@ import type { ModuleFetcher } from "@landform/repository/picture";
 import { sketchRoot } from "@landform/repository/picture";
 import { backendOfRoot, inputsOfRoot, loadUninitializedRoot } from "@landform/repository/states";
 import { isReadOnlyMode } from "@landform/system";
-import type { LoadedRoot, Outputs } from "../loaded-root.js";
+import type { LoadedRoot, StoredOutputs } from "../loaded-root.js";
 import type { Root, RootsRun } from "../root.js";
 import { projectWithUnitErrors } from "../root-unit.js";
 import type { RootLink } from "../roots-plan.js";
@@ -113,13 +114,8 @@ export async function readOutputs(
   return {
     value,
     hasResources: state.resources.size > 0,
+    mayHaveObjects: countObjects(state) > 0 || session.journalWarnings.length > 0,
     ...(isMissing && { missingWorkspace: project.workspace }),
     diagnostics: all,
   };
-}
-
-export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
-  readonly hasResources?: boolean;
-  /** The name of the root's workspace, if there are no outputs because it does not exist. */
-  readonly missingWorkspace?: string;
 }

@@ -6,9 +6,13 @@ import type { RootPlan } from "../roots-plan.js";
 
 /**
  * Fail the destroy plan of a root if `-exclude` keeps objects in a dependent root, which may still need it. With
- * `-target` it only gets a note. `plans` must be in dependency order.
+ * `-target` it only gets a note, unless it is one of the `added` dependencies. `plans` must be in dependency order.
  */
-export function failDestroysOfNeededRoots(plans: readonly RootPlan[], run: RootsRun): readonly RootPlan[] {
+export function failDestroysOfNeededRoots(
+  plans: readonly RootPlan[],
+  added: readonly string[],
+  run: RootsRun,
+): readonly RootPlan[] {
   const { targets = [], excludes = [] } = run.options ?? {};
   if (targets.length + excludes.length === 0) return plans;
   const keepersBelow = new Map<string, ReadonlySet<string>>();
@@ -19,12 +23,18 @@ export function failDestroysOfNeededRoots(plans: readonly RootPlan[], run: Roots
   return plans.map((root) => {
     const keepers = [...(keepersBelow.get(root.name) ?? [])].toSorted().join(", ");
     if (keepers === "" || root.content === undefined || !deletesObjects(root.content.plan)) return root;
-    if (targets.length > 0)
+    if (targets.length > 0 && !added.includes(root.name))
       return { ...root, notes: [...root.notes, `These dependents keep objects that may use its own: ${keepers}.`] };
-    const error = rootError(
-      "Excluded objects may depend on this root",
-      `The objects that are excluded in ${keepers} may use what this plan destroys. To keep this root, exclude "${root.name}:*" too. To destroy it anyway, select it alone afterwards.`,
-    );
+    const error =
+      targets.length > 0
+        ? rootError(
+            "Dependency is still in use",
+            `The objects that -target leaves in ${keepers} may use what this plan destroys. Run the command without -with-dependencies.`,
+          )
+        : rootError(
+            "Excluded objects may depend on this root",
+            `The objects that are excluded in ${keepers} may use what this plan destroys. To keep this root, exclude "${root.name}:*" too. To destroy it anyway, select it alone afterwards.`,
+          );
     run.report(root.name, [error]);
     return { ...root, status: "failed", paused: undefined, findings: [...root.findings, error] };
   });

@@ -48,6 +48,9 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect((await destroy({ excludes: ["c:terraform_data.absent"] })).summary.destroy).toBe(3);
     const targeted = await destroy({ targets: ["a:terraform_data.x", "c:terraform_data.absent"] });
     expect(await targeted.summaryText()).toContain("These dependents keep objects that may use its own: c.");
+    await expect(destroy({ targets: ["c:terraform_data.absent"], withDependencies: true })).rejects.toThrow(
+      "In a: The objects that -target leaves in c",
+    );
   });
 
   it("gives a plan its warnings", async () => {

@@ -1,12 +1,13 @@
 import { type DiagnosticList, memoize, type WithDiagnostics } from "@landform/diagnostics";
 import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
-import { readOutputs, type StoredOutputs } from "../link/load-root.js";
+import { readOutputs } from "../link/load-root.js";
 import {
   crossRootLinksFromConfiguration,
   type DependencyOutputs,
   dependencyOutputsFromState,
   unreadOutputs,
 } from "../link/upstream.js";
+import type { StoredOutputs } from "../loaded-root.js";
 import { openProjectForState } from "../moves/read-state.js";
 import type { RootsRun } from "../root.js";
 

@@ -10,7 +10,7 @@ import type { RootSet, RootsRun } from "../root.js";
 import { withPreparedUnits } from "../units/unit-runs.js";
 import { isExcluded, matchRoots, type RootSelection, sparedNote } from "./match-roots.js";
 import { dependenciesOfRoots, dependentsOfRoots } from "./related-roots.js";
-import { addressErrorsInRoot, rootNameProblems } from "./root-addresses.js";
+import { addressErrorsInRoot, isTargeted, rootNameProblems } from "./root-addresses.js";
 import { cycleErrors, inDependencyOrder } from "./root-conflicts.js";
 import { sharedDirectoryErrors } from "./shared-programs.js";
 
@@ -19,6 +19,8 @@ export type { RootSelection };
 export interface SelectedRoots extends LinkedRoots {
   /** The names of the selected roots, in dependency order. */
   readonly selected: readonly string[];
+  /** The roots that only `withDependencies` has brought into the selection. */
+  readonly addedDependencies: readonly string[];
   /** The roots that have been removed since the revision of `changedSince`. */
   readonly removed?: readonly string[];
   /**
@@ -52,7 +54,8 @@ export async function selectRoots(
     : matched;
   const loader = await RootLoader.open(await withPreparedUnits(set, needed, run), { ...run, purpose });
   const { picture } = loader;
-  const chosen = await loadSelection(loader, matched, selection);
+  const { wanted, dependencies } = await loadSelection(loader, matched, selection);
+  const chosen = new Set([...wanted, ...dependencies]);
   for (const name of chosen) {
     const root = set.roots.get(name);
     if (root === undefined || isExcluded(root, selection) || leftOut.includes(name)) chosen.delete(name);
@@ -85,28 +88,30 @@ export async function selectRoots(
     ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));
+  const hasTargets = (run.options?.targets ?? []).length > 0;
+  const addedDependencies = members
+    .filter((root) => !wanted.has(root.name) && !(hasTargets && isTargeted(root, run.options)))
+    .map(({ name }) => name);
   const followsChanges = selection.changedSince !== undefined || selection.withDependents === true;
   const findUnlinked = async () =>
     followsChanges
       ? (await picture.withUnknownUpstream()).filter((name) => !chosen.has(name) && loader.isMember(name))
       : [];
-  return hasFailed ? undefined : { ...linked, selected, removed, findUnlinked };
+  return hasFailed ? undefined : { ...linked, selected, addedDependencies, removed, findUnlinked };
 }
 
-/**
- * Load the `matched` roots, and return their names plus any dependencies and dependents that the selection asks for.
- */
+/** Load the `matched` roots, and those that the selection adds. `wanted` has the matched ones and the added dependents. */
 async function loadSelection(
   loader: RootLoader,
   matched: readonly string[],
   { withDependencies, withDependents }: RootSelection,
-): Promise<Set<string>> {
+): Promise<{ readonly wanted: ReadonlySet<string>; readonly dependencies: readonly string[] }> {
   // Load them first, so that the picture needs no outlines of them.
   await loader.loadWithDependencies(matched);
   const dependents = withDependents ? await dependentsOfRoots(loader.picture, matched) : [];
   await loader.loadWithDependencies(dependents);
   const dependencies = withDependencies ? await dependenciesOfRoots(loader.picture, matched) : [];
-  return new Set([...matched, ...dependencies, ...dependents]);
+  return { wanted: new Set([...matched, ...dependents]), dependencies };
 }
 
 /** The declared roots that are `chosen` only as dependencies or dependents, if a stage is among the `matched` roots. */

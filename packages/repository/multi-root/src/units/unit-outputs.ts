@@ -13,9 +13,9 @@ import { type Diagnostic, DiagnosticList, hasErrors, type SourceRange } from "@l
 import { openProject } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
 import { membersOf, type OutputsOf, type Unit, type UnitReader } from "@landform/terragrunt";
-import { readOutputs, type StoredOutputs } from "../link/load-root.js";
+import { readOutputs } from "../link/load-root.js";
 import { missingWorkspaceNote } from "../link/upstream.js";
-import type { Outputs } from "../loaded-root.js";
+import type { Outputs, StoredOutputs } from "../loaded-root.js";
 import type { RootLink } from "../roots-plan.js";
 import { withCurrentWorkspace } from "./prepared-unit.js";
 import { hasHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -140,6 +140,11 @@ export class UnitOutputs {
       const detail = `${dependent} and ${file} depend on each other. Remove one of the dependencies.`;
       return Promise.resolve({ value: undefined, diagnostics: [rootError("Cycle between units", detail)] });
     }
+    return this.stored(file);
+  }
+
+  /** What the state of the unit `file` has. Reading it installs no provider. */
+  stored(file: string): Promise<StoredOutputs> {
     const reading = this.#stored.get(file) ?? this.#readState(file);
     this.#stored.set(file, reading);
     return reading;

@@ -69,6 +69,7 @@ function createRootUnit(found: FoundUnit, tree: UnitTree): RootUnit {
   const common = {
     ...unitCommands(file, tree.runner, tree.outputs),
     described: unit,
+    readStored: () => tree.outputs.stored(file),
     rounds: () => unitPreparerForWatch(file, tree.runner.options, tree.variables, tree),
     directory: path.dirname(file),
     source,
