@@ -76,6 +76,7 @@ export {
 } from "./run/each-root.js";
 export { includeRemovedRoots } from "./run/include-removed.js";
 export { initUsableRoots } from "./run/init-usable-roots.js";
+export { keptDependencies } from "./run/kept-dependencies.js";
 export { lockRootModules } from "./run/lock-modules.js";
 export { actOnLocksOfRoots } from "./run/lock-roots.js";
 export { openPerRootPlanFiles } from "./run/open-own-plans.js";

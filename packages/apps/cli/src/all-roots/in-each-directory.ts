@@ -14,10 +14,11 @@ export async function inEachDirectory(
   job: Omit<RootsJob, "flags">,
   runHere: Command["run"],
   argumentsOf: (root: Root) => readonly string[],
+  leftOut: readonly string[] = [],
 ): Promise<number> {
   const names = await selectNames(job.set, job.selection, job.run);
   if (names === undefined) return 1;
-  const roots = names.flatMap((name) => job.set.roots.get(name) ?? []);
+  const roots = names.filter((name) => !leftOut.includes(name)).flatMap((name) => job.set.roots.get(name) ?? []);
   const places = roots.map((root) => ({ roots: [root], directory: pathOf(root), title: root.name }));
   return inDirectories(job, places, runHere, argumentsOf);
 }

@@ -6,6 +6,7 @@ import {
   explainRoots,
   initRoots,
   isUnplanned,
+  keptDependencies,
   maskDependencySecrets,
   outputsOfRoots,
   planFileOf,
@@ -184,7 +185,8 @@ export function show(showHere: Command["run"]): Command {
       const own = await ownPlanFiles(job.flags, file);
       if (own !== undefined || file === undefined) {
         const options = format === "text" ? [] : [`-${format}`];
-        return inEachDirectory(job, showHere, (root) => options.concat((own && planFileOf(root, own)) ?? []));
+        const kept = own && (await keptDependencies(job.set, job.selection, own, job.run));
+        return inEachDirectory(job, showHere, (root) => options.concat((own && planFileOf(root, own)) ?? []), kept);
       }
       const plan = await openSaved(job, file, "show");
       if (plan === undefined || (format === "json" && (await refusesRootsDocument(job.context, plan)))) return 1;

@@ -3,6 +3,7 @@ import path from "node:path";
 import {
   includeRemovedRoots,
   isRootsPlanFile,
+  keptDependencies,
   type OwnPlanFiles,
   OwnPlanSaver,
   openPerRootPlanFiles,
@@ -51,7 +52,11 @@ export async function openOwn(job: Job, files: OwnPlanFiles): Promise<RootsPlan 
   const ignored = declaredFlagNames(({ step }) => step === "plan").find((name) => given.has(name));
   if (ignored !== undefined) return refuseWithSavedPlan(context, ignored);
   const set = await withRemovedRoots(job);
-  return set && openPerRootPlanFiles(set, selection, files, run);
+  const names = set && (await selectNames(set, selection, run));
+  if (set === undefined || names === undefined) return undefined;
+  const kept = await keptDependencies(set, selection, files, run);
+  const planned = names.filter((name) => !kept.includes(name));
+  return openPerRootPlanFiles(set, planned, files, run);
 }
 
 /** The roots with the removed ones that the command destroys. Undefined after errors, which have been shown. */

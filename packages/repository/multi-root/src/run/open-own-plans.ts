@@ -8,12 +8,10 @@ import { RefusedInputError } from "@landform/system";
 import { graphOf } from "../link/link-roots.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import { isRootLink, type RootLink, type RootPlan, type RootsPlan } from "../roots-plan.js";
-import { type RootSelection, selectNames, selectRoots } from "../select/select-roots.js";
 import { isEndingPlan } from "./ending-deployments.js";
 import { type OwnPlanFiles, planFileOf, resolveRootName } from "./own-plan-files.js";
 import { withRemovalOrder } from "./removal-order.js";
 import { openSavedRoot, type SavedRoot } from "./saved-roots-plan.js";
-import { withoutUsedDependencies } from "./used-dependencies.js";
 
 /** The extra data that `OwnPlanSaver` stores in each root's plan file. */
 interface OwnRecord extends RootRecord, Pick<RootPlan, "status" | "dependsOn" | "notes"> {
@@ -24,20 +22,18 @@ interface OwnRecord extends RootRecord, Pick<RootPlan, "status" | "dependsOn" | 
 }
 
 /**
- * Open the separate saved plans of the selected roots, to apply them together. They may also come from single runs or from
+ * Open the separate saved plans of the named roots, to apply them together. They may also come from single runs or from
  * another tool. Returns undefined after reporting errors.
  */
 export async function openPerRootPlanFiles(
   set: RootSet,
-  selection: RootSelection,
+  names: readonly string[],
   files: OwnPlanFiles,
   run: RootsRun,
 ): Promise<RootsPlan | undefined> {
   const fail = (problems: readonly Diagnostic[]): undefined => {
     run.report(undefined, problems);
   };
-  const names = await selectNames(set, selection, run);
-  if (names === undefined) return undefined;
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   const misplaced = fileProblems(roots, files);
   if (misplaced.length > 0) return fail(misplaced);
@@ -51,36 +47,18 @@ export async function openPerRootPlanFiles(
     const opened = saved && (await openSavedRoot(saved, ready, "apply", given, run));
     return opened?.content ? { ...opened, content: { ...opened.content, isSavedAlone: true } } : opened;
   };
-  const openAll = (some: readonly Root[]) => Promise.all(some.map((root) => limiter.run(() => open(root))));
-  const linked = selection.withDependencies
-    ? await selectRoots(set, selection, { ...run, report() {} }, "graph")
-    : undefined;
-  const added = roots.filter(({ name }) => linked?.addedDependencies.includes(name));
-  const opened = await openAll(roots.filter((root) => !added.includes(root)));
-  // Only the plans show that this is a destroy, which has saved none for the dependencies that it keeps.
-  const isDestroy = opened.some((plan) => plan !== undefined && hasModeOfRun(plan, set) && modeOf(plan) === "destroy");
-  const { selected } = linked && isDestroy ? await withoutUsedDependencies(linked, run) : { selected: names };
-  opened.push(...(await openAll(added.filter(({ name }) => selected.includes(name)))));
+  const opened = await Promise.all(roots.map((root) => limiter.run(() => open(root))));
   const plans = opened.filter((plan) => plan !== undefined);
   if (plans.length < opened.length) return undefined;
   const byMode = Map.groupBy(
-    plans.filter((plan) => hasModeOfRun(plan, set)),
-    modeOf,
+    plans.filter((plan) => plan.former === undefined && !isEndingPlan(plan, set.roots.get(plan.name))),
+    ({ shown }) => shown?.plan.mode ?? "normal",
   );
   if (byMode.size > 1) return fail([mixedModesError(byMode)]);
   const [mode = "normal"] = byMode.keys();
   const ordered = sortByDependencies(plans, set, mode);
   if ("severity" in ordered) return fail([ordered]);
   return { mode, chdir: set.chdir, roots: mode === "destroy" ? ordered : withRemovalOrder(ordered, set.roots) };
-}
-
-/** A removed root and an ending deployment get a destroy plan in a run of any mode. */
-function hasModeOfRun(plan: RootPlan, { roots }: RootSet): boolean {
-  return plan.former === undefined && !isEndingPlan(plan, roots.get(plan.name));
-}
-
-function modeOf({ shown }: RootPlan): RootsPlan["mode"] {
-  return shown?.plan.mode ?? "normal";
 }
 
 function fileProblems(roots: readonly Root[], files: OwnPlanFiles): readonly Diagnostic[] {

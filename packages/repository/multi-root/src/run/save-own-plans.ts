@@ -15,6 +15,7 @@ export class OwnPlanSaver {
   readonly #run: Pick<RootsRun, "report">;
   /** The roots that have been saved, by their plan files. */
   readonly #saved = new Map<string, Root>();
+  #kept: readonly string[] = [];
 
   constructor(set: RootSet, files: OwnPlanFiles, run: Pick<RootsRun, "report">) {
     this.#set = set;
@@ -37,6 +38,11 @@ export class OwnPlanSaver {
       problems.push(...(await this.#discard(root)));
     this.#run.report(undefined, problems);
     return problems.length === 0;
+  }
+
+  /** Name these dependencies in each plan, so that their missing plans are not taken for a failure. */
+  recordKept(names: readonly string[]): void {
+    this.#kept = names;
   }
 
   /**
@@ -98,6 +104,7 @@ export class OwnPlanSaver {
       links: planned.links,
       linkedRoots: planned.links.map((link) => fromHere(link.root)),
       notes: planned.notes,
+      ...(this.#kept.length > 0 && { keptRoots: this.#kept.map(fromHere) }),
     };
     const { value, diagnostics } = await encodeProjectPlan(
       project,

@@ -1,0 +1,28 @@
+import { shape } from "@landform/diagnostics";
+import { readPlanRecord } from "@landform/project";
+import type { RootSet, RootsRun } from "../root.js";
+import { type RootSelection, selectRoots } from "../select/select-roots.js";
+import { type OwnPlanFiles, planFileOf, resolveRootName } from "./own-plan-files.js";
+
+/**
+ * The added dependencies for which a destroy has saved no separate plan, because it keeps them. Its other plans name them.
+ * Problems are left to the command that selects the roots and opens their plans.
+ */
+export async function keptDependencies(
+  set: RootSet,
+  selection: RootSelection,
+  files: OwnPlanFiles,
+  run: RootsRun,
+): Promise<readonly string[]> {
+  const linked = selection.withDependencies && (await selectRoots(set, selection, { ...run, report() {} }, "graph"));
+  if (!linked) return [];
+  const { selected, addedDependencies, roots } = linked;
+  const kept = new Set<string>();
+  for (const name of selected.filter((each) => !addedDependencies.includes(each))) {
+    const root = roots.get(name);
+    const file = root && planFileOf(set.roots.get(name) ?? root, files);
+    const saved = file && (await readPlanRecord(file, root.options)).value?.keptRoots;
+    if (shape.list(shape.text)(saved)) for (const each of saved) kept.add(resolveRootName(name, each, set.directory));
+  }
+  return addedDependencies.filter((name) => kept.has(name));
+}
