@@ -5,8 +5,8 @@ import path from "node:path";
 import { cacheDirectory } from "./cache-directory.ts";
 import { runNpm } from "./run-npm.ts";
 
-/** Version 0.11.0, for a clone that has no tag of a release. */
-const untaggedRelease = "e6686a11";
+/** Version 0.12.0, for a clone that has no tag of a release. */
+const untaggedRelease = "541a79672";
 
 /** The tag or the commit of the newest release before the commit that is checked out in `root`. */
 export function lastRelease(root: string): string {

@@ -64,7 +64,7 @@ describe("the action", () => {
   it.skipIf(!isOnPath("actionlint"))("fits the manual's workflow (needs actionlint)", () => {
     // actionlint checks the inputs and outputs only of a local action.
     const local = `${workflow.trimEnd()}\n${driftJob.replace("jobs:\n", "")}`.replaceAll(
-      "OWNER/landform@v0.12.0",
+      "OWNER/landform@v0.13.0",
       "./",
     );
     const box = sandbox({ "action.yml": read("action.yml"), ".github/workflows/infra.yml": local });

@@ -34,7 +34,7 @@ jobs:
       - uses: aws-actions/configure-aws-credentials@v5
         if: github.event_name != 'merge_group'
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/plan" }
-      - uses: OWNER/landform@v0.12.0
+      - uses: OWNER/landform@v0.13.0
         with:
           review-key: ${{ secrets.LANDFORM_REVIEW_KEY }}
   dev:
@@ -50,7 +50,7 @@ jobs:
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/dev" }
-      - uses: OWNER/landform@v0.12.0
+      - uses: OWNER/landform@v0.13.0
         with:
           arguments: -root=@dev
           approve: ${{ inputs.approve }}
@@ -67,7 +67,7 @@ jobs:
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/prod" }
-      - uses: OWNER/landform@v0.12.0
+      - uses: OWNER/landform@v0.13.0
         with:
           arguments: -root=@prod
           approve: ${{ inputs.approve }}
@@ -84,7 +84,7 @@ jobs:
       - run: npm ci
       - uses: aws-actions/configure-aws-credentials@v5
         with: { aws-region: eu-west-1, role-to-assume: "arn:aws:iam::111111111111:role/plan" }
-      - uses: OWNER/landform@v0.12.0
+      - uses: OWNER/landform@v0.13.0
         with:
           command: replan
           review-key: ${{ secrets.LANDFORM_REVIEW_KEY }}
