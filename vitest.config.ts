@@ -7,7 +7,7 @@ import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.ts";
 import { hasExample, inlinedExamples } from "./scripts/inline-examples.ts";
 import { constantBindings } from "./tests/support/constant-bindings.js";
 import { FileTimes, LongestFirst } from "./tests/support/file-times.js";
-import { leftOutFiles, runsLongTests } from "./tests/support/long-tests.js";
+import { leftOutFiles, runsLongTests, runsReleaseTests } from "./tests/support/long-tests.js";
 import { SkipReasons } from "./tests/support/skip-reasons.js";
 
 // Each Node that a test starts would first parse these certificates, which takes longer than most commands. Only npm needs them.
@@ -60,6 +60,9 @@ const sharedWorkers = { isolate: false, setupFiles: ["tests/measure-file.ts", "t
 /** For a test file that takes more than about three seconds of processor time, if quicker tests touch its part and its guards. */
 const long = { name: "long", description: "Runs where CI is set, or when its file is named.", skip: !runsLongTests };
 
+/** For a test that adds little to the others, such as a further seed of an oracle. No guard may depend on it. */
+const release = { name: "release", description: "Runs where LANDFORM_RELEASE_TESTS is set.", skip: !runsReleaseTests };
+
 const project = (name: string, options: object) => ({
   plugins: [constantBindings, uncached(browserScripts, hasBrowserScript), uncached(inlinedExamples, hasExample)],
   ssr: { resolve: { conditions } },
@@ -68,7 +71,7 @@ const project = (name: string, options: object) => ({
     exclude: [...defaultExclude, ...leftOutFiles],
     ...patience,
     ...sharedWorkers,
-    tags: [long],
+    tags: [long, release],
     ...options,
   },
 });

@@ -1,5 +1,5 @@
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
-import { leftOutFiles, runsLongTests } from "./long-tests.js";
+import { leftOutFiles, runsLongTests, runsReleaseTests } from "./long-tests.js";
 
 /** Vitest only counts the skipped tests. This prints their number for each reason, after its summary. */
 export class SkipReasons implements Reporter {
@@ -22,6 +22,7 @@ export class SkipReasons implements Reporter {
 function reasonOf(test: TestCase): string {
   const result = test.result();
   if (result.state === "skipped" && result.note) return result.note;
+  if (!runsReleaseTests && test.tags.includes("release")) return 'has the tag "release"; .ci/run --release runs it';
   if (!runsLongTests && test.tags.includes("long")) return 'has the tag "long"; CI=1 runs it';
   return reasonInTitle(test.fullName);
 }
