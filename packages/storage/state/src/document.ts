@@ -2,6 +2,8 @@ import { noBytes } from "@landform/diagnostics";
 import { type JsonFailure, JsonReader } from "./json-reader.js";
 import { recordsMember } from "./records/write-records.js";
 
+export const marksMember = "landform_marks";
+
 /**
  * A state snapshot of format 4 as its JSON says it: nothing is interpreted yet, and `…Json` are parts of the text as
  * they stand there. Older formats are turned into this form.
@@ -16,6 +18,7 @@ export interface StateDocument {
   readonly checkResults: readonly CheckResultDocument[] | undefined;
   readonly recordsJson?: string;
   readonly journalJson?: string;
+  readonly marksJson?: string;
   /** Of formats 1 to 3. */
   readonly modulesJson?: string;
 }
@@ -116,6 +119,9 @@ function readTopLevelMember(reader: JsonReader, key: string, document: Mutable<S
       return;
     case "landform_journal":
       document.journalJson = reader.readRaw();
+      return;
+    case marksMember:
+      document.marksJson = reader.readRaw();
       return;
     case "modules":
       document.modulesJson = reader.readRaw();

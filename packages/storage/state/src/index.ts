@@ -108,7 +108,7 @@ export {
   type StateEncryption,
 } from "./state-encryption.js";
 export { acquireStateLock, type LockOptions, type LockStep, releaseStateLock, tryLockOnce } from "./state-lock.js";
-export { StateManager } from "./state-manager.js";
+export { type MarksRecorder, StateManager } from "./state-manager.js";
 export {
   type LockAttempt,
   type LockStatus,

@@ -22,6 +22,11 @@ export const indented: Layout = {
   raw: indentJson,
 };
 
+/** Add a last member to the text of an indented state file. */
+export function withMember(stateText: string, name: string, json: string): string {
+  return `${stateText.slice(0, stateText.lastIndexOf("\n}"))},\n  "${name}": ${json.trim()}\n}\n`;
+}
+
 function indentedBlock(open: string, parts: readonly string[], close: string, depth: number): string {
   if (parts.length === 0) return open + close;
   const separator = `,${lineBreak(depth)}`;

@@ -80,8 +80,9 @@ function readText(text: string, dialect: Dialect, diags: DiagnosticList): StateF
   const current = version === 4 ? document : upgradeOlder(document, version, dialect, diags);
   if (current === undefined) return undefined;
   checkTerraformVersion(current.terraformVersion, dialect, diags);
-  const { terraformVersion, serial, lineage } = current;
-  return { terraformVersion, serial, lineage, state: decodeDocument(current, dialect, diags) };
+  const { terraformVersion, serial, lineage, marksJson } = current;
+  const state = decodeDocument(current, dialect, diags);
+  return { terraformVersion, serial, lineage, state, ...(marksJson && { marks: `${marksJson}\n` }) };
 }
 
 /** The format version; undefined after reporting that it can't be told. */

@@ -37,6 +37,18 @@ interface PersistOptions {
   readonly onWrite?: (serial: number, file: StateFile) => void;
   /** See `SnapshotDetails.isDispensable`. */
   readonly isDispensable?: boolean;
+  readonly recordMarks?: MarksRecorder | undefined;
+}
+
+/** Computes the record of marks for `next`, which replaces `base`. The result is undefined if the record stays as it is. */
+export type MarksRecorder = (next: StateFile, base: StateFile | undefined) => Promise<string | undefined>;
+
+/** Keeps the record of marks, whose content a manager does not know. */
+interface MarksHooks {
+  /** The `marks` of `next`. If that is the same version as `base`, a different result causes a write. */
+  memberFor(next: StateFile, base: StateFile | undefined, recorder?: MarksRecorder): Promise<string | undefined>;
+  /** Called when the snapshot of the last `memberFor` is stored, or needs no write. Returns warnings. */
+  saveCopy(): Promise<readonly Diagnostic[]>;
 }
 
 /** How a manager has written the state. */
@@ -77,6 +89,8 @@ export class StateManager {
   #guard: GuardedWriter | undefined;
   /** The ID of the apply that writes. */
   #run: string | undefined;
+  /** Without these, a snapshot keeps the record that it was read with. */
+  marksHooks: MarksHooks | undefined;
 
   /** Without `encryption`, what is stored is in the clear. */
   constructor(store: StateStore, dialect: Dialect, log: Log = silentLog, encryption?: StateEncryption) {
@@ -256,16 +270,18 @@ export class StateManager {
       !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
     const changed = differs || raisesSerial || (this.#isOldEncryption && !this.#store.writesUnchanged);
-    if (!changed && !this.#store.writesUnchanged && isSamePlace(file, this.#stored)) {
+    const isUnchanged = !changed && !this.#store.writesUnchanged && isSamePlace(file, this.#stored);
+    if (isUnchanged && (await this.#withMarks(file, options)).marks === this.#stored?.marks) {
       this.#written ??= { hasNewEncryption: false };
-      return [];
+      return this.marksHooks?.saveCopy() ?? [];
     }
     const backupDiagnostics = await this.#backUpBefore(file);
     if (hasErrors(backupDiagnostics)) return backupDiagnostics;
     const hasChanged =
       changed || !this.#store.writesUnchanged || (this.#stored !== undefined && this.#unsaved === undefined);
     const serial = this.#isNextInHistory(file, changed, isCopy) ? file.serial + 1 : file.serial;
-    const next = this.#withDigest({ ...file, serial: hasChanged ? Math.max(serial, minimumSerial) : serial });
+    const numbered = { ...file, serial: hasChanged ? Math.max(serial, minimumSerial) : serial };
+    const next = await this.#withMarks(this.#withDigest(numbered), options);
     this.#log.trace?.(serialMessage(file, next));
     const encrypted = await this.#encrypt(next);
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);
@@ -288,7 +304,13 @@ export class StateManager {
     this.#stored = next;
     this.#damage = undefined;
     this.#storedBytes = encrypted.length;
-    return [...unstorableOutputs(next.state), ...diagnostics];
+    return [...unstorableOutputs(next.state), ...diagnostics, ...((await this.marksHooks?.saveCopy()) ?? [])];
+  }
+
+  /** A local file carries no record, so that it has the same bytes as Terraform's. */
+  async #withMarks(file: StateFile, { recordMarks }: PersistOptions): Promise<StateFile> {
+    const marks = this.marksHooks ? await this.marksHooks.memberFor(file, this.#stored, recordMarks) : file.marks;
+    return { ...file, marks: this.#store.writesUnchanged ? undefined : marks };
   }
 
   #withDigest(file: StateFile): StateFile {

@@ -96,4 +96,6 @@ export interface StateFile {
   readonly state: State;
   /** Read and written only by `StateManager`, so it is in no saved plan or `state pull`. */
   readonly journal?: CarriedJournal | undefined;
+  /** The record of marks, as JSON. Only `StateManager` writes it, and only to a remote store. */
+  readonly marks?: string | undefined;
 }

@@ -1,7 +1,9 @@
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { asDamage, mayBeForeignState } from "./damage.js";
+import { marksMember } from "./document.js";
 import { readCarriedJournal, withCarriedJournal } from "./journal/carried-journal-json.js";
+import { withMember } from "./layout.js";
 import { readStateFile } from "./read-state-file.js";
 import type { StateFile } from "./state.js";
 import { type EncryptionProblem, isEncryptionProblem, type StateEncryption } from "./state-encryption.js";
@@ -45,7 +47,8 @@ export async function encodeSnapshot(
   encryption: StateEncryption | undefined,
   layout: "compact" | "indented",
 ): Promise<Uint8Array | EncryptionProblem> {
-  const text = formatStateFile(file, "indented", dialect);
+  const bare = formatStateFile(file, "indented", dialect);
+  const text = file.marks === undefined ? bare : withMember(bare, marksMember, file.marks);
   const snapshot = Buffer.from(file.journal === undefined ? text : withCarriedJournal(text, file.journal));
   return encryption?.encrypt(snapshot, layout) ?? snapshot;
 }

@@ -1,5 +1,7 @@
 export { carryMarks } from "./carry-marks.js";
 export {
+  haveSameMarks,
+  isBlank,
   isUnusable,
   type MarksRecord,
   marksOfVersion,

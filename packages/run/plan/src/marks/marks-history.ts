@@ -15,7 +15,7 @@ export interface Span extends SerialRange {
   readonly mark: string;
 }
 
-const complete = "record complete";
+export const complete = "record complete";
 const lost = "record lost";
 const older = "record older";
 
@@ -120,7 +120,7 @@ export function spansOf({ lineage, first, last, marks }: Period): readonly Span[
 }
 
 /** The kind of an object's mark is its path, as JSON. */
-function listMarks(marks: VersionMarks): readonly string[] {
+export function listMarks(marks: VersionMarks): readonly string[] {
   const { isComplete, isLost, isOfOlderRelease, objects, keys, outputs, code } = marks;
   return [
     ...(isComplete ? [complete] : []),

@@ -1,4 +1,12 @@
-import { incompleteFrom, marksInSpans, type Span, withinLimit, withSpans } from "./marks-history.js";
+import {
+  complete,
+  incompleteFrom,
+  listMarks,
+  marksInSpans,
+  type Span,
+  withinLimit,
+  withSpans,
+} from "./marks-history.js";
 import { noMarks, type Version, type VersionMarks } from "./version-marks.js";
 
 /** What is stored beside a state: the marks of its versions. */
@@ -53,6 +61,18 @@ export function withPushedVersion(record: MarksRecord, pushed: Version): MarksRe
   if (!record.spans.some((span) => span.lineage === lineage && span.last >= serial)) return record;
   const isComplete = record.latest.isComplete && record.version?.lineage !== lineage;
   return { ...record, latest: { ...record.latest, isComplete }, spans: incompleteFrom(record.spans, pushed) };
+}
+
+/** Whether two records say the same about the same latest version. Order, labels and history do not count. */
+export function haveSameMarks(a: MarksRecord, b: MarksRecord): boolean {
+  const summaryOf = ({ version, latest, variables, inputs }: MarksRecord): string =>
+    JSON.stringify([version, listMarks(latest).toSorted(), variables?.toSorted(), inputs?.toSorted()]);
+  return summaryOf(a) === summaryOf(b);
+}
+
+/** Whether a record has no marks, not even ended ones. */
+export function isBlank({ latest, spans }: MarksRecord): boolean {
+  return [...listMarks(latest), ...spans.map(({ mark }) => mark)].every((mark) => mark === complete);
 }
 
 /** The stored text could not be read or decoded. An edit must leave it alone, since another run may be able to use it. */

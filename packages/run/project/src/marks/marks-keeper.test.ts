@@ -269,10 +269,10 @@ describe("after an apply", () => {
     expect(recordAfter(given)?.version).toEqual(isNeeded ? next : undefined);
   });
 
-  it("the keeper has the new record", () => {
+  it("the keeper has its old record until the new one is stored", () => {
     const keeper = keeperOf(version, { variables: ["k"], inputs: ["k"] });
     expect(recordAfter({ keeper })).toMatchObject({ variables: ["k"], inputs: ["k"] });
-    expect(keeper.hasCurrentRecord).toBe(true);
+    expect(keeper.hasCurrentRecord).toBe(false);
   });
 
   it.each([

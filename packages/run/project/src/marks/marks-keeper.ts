@@ -28,7 +28,7 @@ import { codePlaces, newlyMarked } from "./code-places.js";
 import { holdsSecret } from "./holds-secret.js";
 import type { SecretSources } from "./secret-sources.js";
 
-/** Knows the record of the state that a project has opened, and updates it after an apply. */
+/** Knows the record of the state that a project has opened, and computes the next one after an apply. */
 export class MarksKeeper implements StateMarks {
   readonly #sources: SecretSources | undefined;
   readonly #placeholders = new Map<string, string>();
@@ -173,9 +173,7 @@ export class MarksKeeper implements StateMarks {
     if (!isNeeded && this.#record === noRecord) return undefined;
     const record = withVersion(this.#record, this.#version, stored, marks);
     const inputs = this.#sources ? [...(this.#sources.received()?.variables ?? [])] : earlierInputs;
-    const text = encodeRecord({ ...record, variables: this.#sources?.variables, inputs });
-    this.onRead({ marks: text, lineage: stored.lineage, serial: stored.serial });
-    return text;
+    return encodeRecord({ ...record, variables: this.#sources?.variables, inputs });
   }
 
   /** A variable that has become secret since the last run may have gone anywhere. */

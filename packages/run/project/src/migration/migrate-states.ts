@@ -144,13 +144,12 @@ async function lockAndCopy(migration: Migration, workspace: string, toWorkspace:
   if (hasErrors(conflicts)) return { diagnostics: conflicts, isDeclined: false };
   const result = await withLock(migration, source, "migration source state", (first) =>
     withLock(migration, target, "migration destination state", async (second) => {
-      const copied = await copyState(migration, source, target, [first, second]);
-      if (hasErrors(copied.diagnostics) || copied.isDeclined) return copied;
       const warnings = await copyMarks(
         migration,
         { ...source, target: await migration.targetOf?.(from, workspace) },
         { ...target, target: await migration.targetOf?.(to, toWorkspace) },
       );
+      const copied = await copyState(migration, source, target, [first, second]);
       return { ...copied, diagnostics: [...copied.diagnostics, ...warnings] };
     }),
   );

@@ -68,10 +68,7 @@ export async function pushState(
     terraformVersion: isRestore && wasLost ? file.terraformVersion : undefined,
     raisesSerial: isRestore || file.serial < storedSerial,
     minimumSerial: restoredSerial ?? (exists ? storedSerial + 1 : 0),
+    recordMarks: session.marks.afterPush(file, isRestore),
   });
-  const next = hasErrors(saved) ? undefined : manager.stored;
-  // Other runs have written the serials that a restore skips, so its marks say nothing about them.
-  const base = next && { lineage: next.lineage, serial: next.serial - 1 };
-  const warnings = next ? await session.marks.afterPush(base, next, isRestore ? file : undefined) : [];
-  return [...kept, ...saved, ...warnings];
+  return [...kept, ...saved];
 }

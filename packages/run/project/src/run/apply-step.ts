@@ -1,10 +1,11 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import type { State } from "@landform/state";
+import type { MarksRecorder, State } from "@landform/state";
+import { unlessAborted } from "../cancellation.js";
 import { holdsSecret } from "../marks/holds-secret.js";
 import { keepMarks } from "../marks/keep-marks.js";
-import { type AppliedState, marksOf } from "../other-states.js";
+import { marksOf } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
@@ -24,7 +25,8 @@ export function applyStep(
   hooks: RunHooks,
 ): Promise<CountedApply> {
   const { options, variables, signal, drain, abandon, originalDirectory } = request;
-  const settings = { ...options, variables, signal, drain, abandon, originalDirectory };
+  const recordMarks = marksRecorder(request, approved.plan);
+  const settings = { ...options, variables, signal, drain, abandon, originalDirectory, recordMarks };
   return measureApply(request, hooks, approved.plan, (timeline) =>
     hooks.watch({ kind: "apply", plan: approved.plan }, (onEvent) =>
       applyApproved(approved, session, { ...settings, onEvent, timeline }),
@@ -33,30 +35,30 @@ export function applyStep(
 }
 
 /** Save the objects and outputs that the plan has read. */
-export async function refreshStep({ plan }: ApprovedPlan, session: StateSession): Promise<CountedApply> {
+export async function refreshStep(
+  { plan }: ApprovedPlan,
+  session: StateSession,
+  request: PlanRequest,
+): Promise<CountedApply> {
   const hasObjects = [...session.manager.state.resources.values()].some(({ resource }) => resource.mode === "managed");
-  const saved = await saveRefreshed(session, plan);
+  const saved = await saveRefreshed(session, plan, marksRecorder(request, plan));
   const diagnostics = hasObjects ? saved.diagnostics : [nothingToRefresh, ...saved.diagnostics];
   return { ...saved, diagnostics, counts: countApplied().counts };
 }
 
-/** Record which parts of the stored state now come from secrets. A root that has none writes nothing. */
-export async function saveMarks(
-  { project, abandon }: PlanRequest,
-  hooks: RunHooks,
-  session: StateSession,
-  outcome: Pick<AppliedState, "plan" | "state" | "isPartial">,
-): Promise<void> {
-  const { stored } = session.manager;
-  if (stored === undefined || abandon?.aborted) return;
-  if (marksOf(project) === undefined && !holdsSecret(outcome.state, outcome.plan.changes)) return;
-  const { lineage, serial } = outcome.plan.metadata;
-  const marks = await keepMarks(project, { lineage, serial });
-  const { root } = project;
-  const isInferred = marks.planLacksMarks(root);
-  const state = isInferred ? await withInferredMarks(outcome.state, project) : outcome.state;
-  const warnings = await session.marks.save(marks.afterApply({ ...outcome, state, isInferred, root, stored }));
-  if (warnings.length > 0) hooks.report(warnings, "apply");
+/** Records which parts of the state now come from secrets. A root that has none records nothing. */
+function marksRecorder({ project, abandon }: PlanRequest, plan: ProjectPlan) {
+  return (applied: State, isPartial: boolean): MarksRecorder =>
+    async (stored) => {
+      if (abandon?.aborted || (marksOf(project) === undefined && !holdsSecret(applied, plan.changes))) return undefined;
+      const { lineage, serial } = plan.metadata;
+      const marks = await keepMarks(project, { lineage, serial });
+      const { root } = project;
+      const isInferred = marks.planLacksMarks(root);
+      // This can start providers, and the state is not saved yet.
+      const state = isInferred ? await unlessAborted(withInferredMarks(applied, project), abandon) : applied;
+      return state && marks.afterApply({ plan, state, isPartial, isInferred, root, stored });
+    };
 }
 
 async function withInferredMarks(state: State, project: Project): Promise<State> {

@@ -1,13 +1,14 @@
 import { hasErrors } from "@landform/diagnostics";
 import { concealSecrets } from "@landform/plan";
 import { operationCanceled } from "../cancellation.js";
+import { readMarksInto } from "../marks/keep-marks.js";
 import { findUnreadSecrets } from "../plan/find-received-secrets.js";
 import type { ProjectPlan } from "../plan/plan-metadata.js";
 import { missingPolicies } from "../plan/policy-checks.js";
 import { incompleteProgramErrors } from "../programs/incomplete-programs.js";
 import { refreshDropped } from "../state/keep-before-refresh.js";
 import type { StateSession } from "../state/state-session.js";
-import { applyStep, refreshStep, saveMarks, withResolvedVariables } from "./apply-step.js";
+import { applyStep, refreshStep, withResolvedVariables } from "./apply-step.js";
 import { guardAutoApproval } from "./guard-auto-approval.js";
 import { guardRecoveryTaints } from "./guard-recovery-taints.js";
 import { guardUnknownCreates } from "./guard-unknown-creates.js";
@@ -118,7 +119,7 @@ async function reviewAndApply(
   hooks.report(diagnostics, "review");
   if (approved === undefined) return { kind: "declined", plan };
   const step =
-    request.goal === "refresh" ? refreshStep(approved, session) : applyStep(approved, session, request, hooks);
+    request.goal === "refresh" ? refreshStep(approved, session, request) : applyStep(approved, session, request, hooks);
   const { state, counts, standing, stateJson, diagnostics: found } = await step;
   if (stateJson !== undefined) hooks.onUnsavedState(stateJson);
   hooks.report([...found, ...(await session.copies.confirm())], "apply");
@@ -127,7 +128,9 @@ async function reviewAndApply(
     if (hooks.showUndo) hooks.showUndo(undoCommand, undoLifetime);
     else hooks.report([refreshDropped(undoCommand, undoLifetime)], "apply");
   }
-  await saveMarks(request, hooks, session, { plan, state, isPartial: hasErrors(found) || goal === "refresh" });
+  const { stored } = session.manager;
+  const { text } = session.marks;
+  if (stored && text) await readMarksInto(project, { marks: text, lineage: stored.lineage, serial: stored.serial });
   return hasErrors(found)
     ? { kind: "failed", plan, counts, ...(standing && { standing }) }
     : { kind: "applied", project: request.project, plan, state, counts };

@@ -24,7 +24,8 @@ it("shares unchanged marks from a file once recovery is on again", async () => {
   for (const isOn of [false, true]) {
     const marks = new SessionMarks({ target }, isOn);
     await marks.read(sideObjects, await sideObjects.list());
-    await marks.save("text");
+    await marks.memberFor({ lineage: "l", serial: 1 }, undefined, async () => "text");
+    await marks.saveCopy();
     stored.push((await sideObjects.list()).value);
   }
   expect(stored).toEqual([[], ["marks"]]);

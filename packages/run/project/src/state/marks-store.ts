@@ -11,7 +11,7 @@ import {
 import { writeInPlace } from "@landform/system";
 import type { JournalTarget } from "./find-journal.js";
 
-/** Where the marks of one state are kept: in a side object if that is possible and allowed, else beside its journal file. */
+/** Where the copy of a state's record is kept: in a side object if that is possible and allowed, else beside its journal file. */
 export interface MarksPlaces {
   readonly sideObjects: SideObjects | undefined;
   /** The names of the side objects that exist. */
@@ -20,7 +20,14 @@ export interface MarksPlaces {
   readonly encryption: StateEncryption | undefined;
 }
 
-export const marksName = "marks";
+const marksName = "marks";
+/** A record without marks has no member. Its name tells a role that may not read it that nothing needs hiding. */
+const blankName = "no-marks";
+
+function nameOf({ listed, sideObjects }: MarksPlaces, isBlank: boolean): string {
+  // The server, whose side objects end with the state, denies them to no job.
+  return isBlank && !listed.includes(marksName) && sideObjects?.endWithState !== true ? blankName : marksName;
+}
 
 export function marksFile({ file }: JournalTarget): string {
   return file.replace(/\.\w+$/, ".marks");
@@ -30,34 +37,40 @@ export function marksFile({ file }: JournalTarget): string {
 export const unreadableMarks = "unreadable\n";
 
 interface ReadMarks extends WithDiagnostics<string | undefined> {
-  /** The side object is listed, and may not be read. The value is that of the file. */
+  /** The side object is listed, may have marks, and may not be read. The value is that of the file. */
   readonly isDenied: boolean;
-  /** Only a fallback method has decrypted them. */
-  readonly isOldEncryption?: boolean;
+  /** Only a fallback method has decrypted them, or they are in a file although a side object could have them. */
+  readonly needsSaving?: boolean;
 }
 
 /** The value is undefined if there are none. */
 export async function readMarks(places: MarksPlaces): Promise<ReadMarks> {
-  const stored = places.listed.includes(marksName) ? await places.sideObjects?.get(marksName) : undefined;
-  const isDenied = stored?.kind === "denied";
-  const failed = (reason: string) => ({ value: unreadableMarks, isDenied, diagnostics: [warning("read", reason)] });
-  const read = stored === undefined || isDenied ? readFile(places) : stored;
+  const name = nameOf(places, true);
+  const stored = places.listed.includes(name) ? await places.sideObjects?.get(name) : undefined;
+  const isDenied = stored?.kind === "denied" && name === marksName;
+  const failed = (reason: string) => ({
+    value: unreadableMarks,
+    isDenied,
+    diagnostics: [marksWarning("read", reason)],
+  });
+  const read = stored === undefined || stored.kind === "denied" ? readFile(places) : stored;
   if (read.kind !== "done") return failed(read.message);
   const { value: bytes } = read;
   if (bytes === undefined) return { value: undefined, isDenied, diagnostics: [] };
   const decrypted = places.encryption && isEncryptedState(bytes) ? await places.encryption.decrypt(bytes) : undefined;
   if (decrypted && isEncryptionProblem(decrypted)) return failed(decrypted.message);
   const value = new TextDecoder().decode(decrypted?.plain ?? bytes);
-  return { value, isDenied, isOldEncryption: decrypted?.isCurrent === false, diagnostics: [] };
+  const needsSaving = decrypted?.isCurrent === false || (stored === undefined && places.sideObjects !== undefined);
+  return { value, isDenied, needsSaving, diagnostics: [] };
 }
 
 /** Replace the marks, encrypted like the state. A failure is a warning. */
-export async function writeMarks(places: MarksPlaces, text: string): Promise<readonly Diagnostic[]> {
+export async function writeMarks(places: MarksPlaces, text: string, isBlank = false): Promise<readonly Diagnostic[]> {
   const plain = Buffer.from(text);
   const bytes = await (places.encryption?.encrypt(plain, "compact") ?? plain);
-  if (isEncryptionProblem(bytes)) return [warning("saved", bytes.message)];
-  const written = await writeBytes(places, bytes);
-  return written.kind === "done" ? [] : [warning("saved", written.message)];
+  if (isEncryptionProblem(bytes)) return [marksWarning("saved", bytes.message)];
+  const written = await writeBytes(places, nameOf(places, isBlank), bytes);
+  return written.kind === "done" ? [] : [marksWarning("saved", written.message)];
 }
 
 function readFile({ target }: MarksPlaces): StoreResult<Uint8Array | undefined> {
@@ -69,8 +82,12 @@ function readFile({ target }: MarksPlaces): StoreResult<Uint8Array | undefined> 
   }
 }
 
-async function writeBytes({ sideObjects, target }: MarksPlaces, bytes: Uint8Array): Promise<StoreResult<void>> {
-  const stored = await sideObjects?.put(marksName, bytes);
+async function writeBytes(
+  { sideObjects, target }: MarksPlaces,
+  name: string,
+  bytes: Uint8Array,
+): Promise<StoreResult<void>> {
+  const stored = await sideObjects?.put(name, bytes);
   if (stored !== undefined && stored.kind !== "denied") return stored;
   const file = target && marksFile(target);
   try {
@@ -84,7 +101,7 @@ async function writeBytes({ sideObjects, target }: MarksPlaces, bytes: Uint8Arra
   }
 }
 
-function warning(action: "read" | "saved", reason: string): Diagnostic {
+export function marksWarning(action: "read" | "saved", reason: string): Diagnostic {
   const effect =
     action === "read"
       ? "Old values are hidden, since any of them may be one."

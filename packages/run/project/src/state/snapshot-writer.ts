@@ -1,12 +1,13 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import type { CarriedJournal, State, StateFile, StateManager, StateStore } from "@landform/state";
+import type { CarriedJournal, MarksRecorder, State, StateFile, StateManager, StateStore } from "@landform/state";
 import type { Notify, RecoverySettings } from "./recovery-settings.js";
 import { repeatKey } from "./repeat-key.js";
 
 export interface FinalWrite {
   /** The command has changed no object, so the stored state stays right if the write fails. */
   readonly isRepeatable: boolean;
+  readonly recordMarks?: MarksRecorder | undefined;
 }
 
 /** The journal's part in writing snapshots. */
@@ -271,6 +272,7 @@ export class SnapshotWriter {
       // The first snapshot of an apply has serial 1, even if that apply created nothing.
       raisesSerial: lacksProof || (this.#hasWrittenEmpty && this.#manager.storedSerial === 0),
       isDispensable: options?.isRepeatable === true,
+      recordMarks: options?.recordMarks,
       minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
       onWrite: (serial, file) => {
         this.#attemptedSerial = serial;

@@ -2,6 +2,7 @@ import { type Diagnostic, hasErrors, traced, type WithDiagnostics } from "@landf
 import type { JournalCipher } from "@landform/encryption";
 import {
   type ApplyJournal,
+  type MarksRecorder,
   type OpenOperation,
   overrideStore,
   type State,
@@ -32,7 +33,7 @@ import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
 import { saveWithMarks } from "./save-with-marks.js";
 import { SessionCopies } from "./session-copies.js";
-import { type MarkedFile, SessionMarks } from "./session-marks.js";
+import { type ApplyRecorder, type MarkedFile, SessionMarks } from "./session-marks.js";
 import { openSessionParts, type SessionParts } from "./session-parts.js";
 import { SessionRecovery } from "./session-recovery.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
@@ -98,6 +99,7 @@ export class StateSession {
     this.copies = new SessionCopies(parts, this.manager);
     this.#recovery = new SessionRecovery({ ...parts, store: this.#store }, this.manager);
     this.marks = new SessionMarks({ target, encryption: encryption.state }, settings.remoteJournal === "auto");
+    this.manager.marksHooks = this.marks;
     this.#snapshots = new SnapshotWriter(this.manager, this.#store, {
       dialect,
       settings,
@@ -128,7 +130,7 @@ export class StateSession {
         value: undefined,
         diagnostics: [...withRestoreAdvice(readProblems, project.dialect), ...(await session.close())],
       };
-    session.marks.begin(session.manager.stored);
+    session.marks.defaultRecorder = session.marks.afterEdit();
     const { lineage = "", serial = 0 } = session.latest ?? {};
     await readMarksInto(project, { marks: session.marks.text, lineage, serial });
     session.#unusable = readProblems.filter(({ extra }) => extra?.kind === "unusableJournal");
@@ -238,6 +240,7 @@ export class StateSession {
   /** Begin an apply of a plan with `priorState`, and return the journal for its changes. Call `prepareToSave` first. */
   startApply(priorState: State): ApplyJournal | undefined {
     this.#saving = undefined;
+    this.marks.defaultRecorder = undefined;
     this.#recovery.forgetJournals();
     this.#deletesNothing =
       this.#deletesNothing !== false && countObjects(priorState) >= countObjects(this.manager.state);
@@ -285,13 +288,14 @@ export class StateSession {
   }
 
   /** Write the final state of an apply, and rescue it if that fails. */
-  save(state: State): Promise<SavedState> {
-    return this.#saveInTurn(state, { isRepeatable: false });
+  save(state: State, recorder?: ApplyRecorder): Promise<SavedState> {
+    const isHalted = (this.#journal?.haltCause.length ?? 0) > 0;
+    return this.#saveInTurn(state, { isRepeatable: false, recordMarks: recorder?.(isHalted), recorder });
   }
 
   /** Write the state of a command that has changed no object. Nothing is rescued, because the command can be repeated. */
-  async saveRepeatable(state: State): Promise<readonly Diagnostic[]> {
-    return (await this.#saveInTurn(state, { isRepeatable: true })).diagnostics;
+  async saveRepeatable(state: State, recordMarks?: MarksRecorder): Promise<readonly Diagnostic[]> {
+    return (await this.#saveInTurn(state, { isRepeatable: true, recordMarks })).diagnostics;
   }
 
   /** Like `saveRepeatable`. It first keeps the previous state, as the options ask. */
@@ -307,12 +311,10 @@ export class StateSession {
     await this.#snapshots.stop();
     await this.#saving;
     await this.#journal?.close();
-    const hasSaved = this.#journal !== undefined || this.#saving !== undefined;
-    const unrecorded = hasSaved ? [] : await this.marks.finish(this.manager.stored);
     const remaining = await this.copies.finish();
     const problems = (await this.#lock?.release(this.#journal?.cleanup)) ?? [];
     await this.#journal?.cleanup;
-    return [...this.#notices.splice(0), ...unrecorded, ...remaining, ...problems];
+    return [...this.#notices.splice(0), ...remaining, ...problems];
   }
 
   async #acquireLock(): Promise<readonly Diagnostic[]> {
@@ -366,14 +368,14 @@ export class StateSession {
     return [...problems, ...(await this.#recovery.settle(listed, this.#lock !== undefined))];
   }
 
-  #saveInTurn(state: State, options: FinalWrite): Promise<SavedState> {
+  #saveInTurn(state: State, options: FinalSave): Promise<SavedState> {
     if (this.#isClosed) return Promise.resolve({ diagnostics: [sessionClosed] });
     if (isReadOnlyMode(this.#parts.project.env)) return Promise.resolve({ diagnostics: [changeRefusal] });
     this.#saving = this.#save(state, this.#saving, options);
     return this.#saving;
   }
 
-  async #save(state: State, previous: Promise<SavedState> | undefined, options: FinalWrite): Promise<SavedState> {
+  async #save(state: State, previous: Promise<SavedState> | undefined, options: FinalSave): Promise<SavedState> {
     const { project, encryption } = this.#parts;
     const written = await this.#snapshots.writeFinal(state, previous, options);
     const isNew = (cause: Diagnostic) => !written.map(repeatKey).includes(repeatKey(cause));
@@ -385,9 +387,15 @@ export class StateSession {
       journal: this.#journal,
       encryption,
     });
-    return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
+    // The journal will bring the new objects into the state, so the copy of the record needs their places.
+    const { stored } = this.manager;
+    if (stored !== undefined) await this.marks.memberFor(stored, stored, options.recorder?.(true));
+    const unrecorded = stored === undefined ? [] : await this.marks.saveCopy();
+    return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics, ...unrecorded] };
   }
 }
+
+type FinalSave = FinalWrite & { readonly recorder?: ApplyRecorder | undefined };
 
 const changeRefusal = readOnlyRefusal("change the state");
 

@@ -1,4 +1,5 @@
 import { isRecord } from "@landform/diagnostics";
+import { withMember } from "../layout.js";
 import type { CarriedJournal, CarriedRun, OpenOperation } from "./carried-journal.js";
 import { formatOperation } from "./journal-record.js";
 import { readOperation } from "./read-journal.js";
@@ -16,7 +17,7 @@ export function withCarriedJournal(stateText: string, journal: CarriedJournal): 
     // Version 1 requires this list. Its entries are records of the state now.
     unresolved: [],
   });
-  return `${stateText.slice(0, stateText.lastIndexOf("\n}"))},\n  "${memberName}": ${member}\n}\n`;
+  return withMember(stateText, memberName, member);
 }
 
 /** The journal in a valid state file, if it has one. `unreadable`: it is damaged or of a later version. */

@@ -70,7 +70,7 @@ export async function readerOf({ writes, stored = writes?.flat()[0]?.bytes, copi
   const session = {
     ...{ manager, history, lastReadable, latest, latestState: latest?.state ?? manager.state },
     hasBackendHistory: history !== undefined,
-    marks: { text: marks, afterPush: async () => [] },
+    marks: { text: marks, afterPush: () => undefined },
     copies: {
       history: { read: async (id) => copies[id] ?? done() },
       keep: async () => [],
