@@ -58,6 +58,29 @@ describe("walkGraph", () => {
     expect(events.join(" ")).toBe(log);
   });
 
+  it.each([
+    { atOnce: 1, text: "a p z>p b>a", log: "p z a b" },
+    { atOnce: 9, text: "a p z>p b>a", log: "p z a b" },
+    { atOnce: 9, text: "a b>a p>a q>p z>q", log: "a p q z b" },
+    { atOnce: 1, text: "a b c z>a", log: "a b c z" },
+  ])(
+    "visits z first among those that become ready with it in $text, $atOnce at once",
+    async ({ atOnce, text, log }) => {
+      const graph = graphFrom(text);
+      const precedences = graph.vertices.map(
+        (vertex) => ({ p: "preparation", q: "preparation", z: "first" })[vertex] ?? "last",
+      );
+      const visited: string[] = [];
+      const visit = async (vertex: string): Promise<VisitOutcome> => {
+        visited.push(vertex);
+        await new Promise((resolve) => setImmediate(resolve));
+        return "done";
+      };
+      await walkGraph(graph, { atOnce, precedences, visit });
+      expect(visited.join(" ")).toBe(log);
+    },
+  );
+
   it("rejects when a visit throws, once the visits under way are over", async () => {
     const ended: string[] = [];
     const walk = walkGraph(graphFrom("a b c>a"), {

@@ -1,5 +1,5 @@
 import type { Graph } from "./graph.js";
-import { type Ranked, RankedQueue } from "./ranked-queue.js";
+import { type ReadyOrder, ReadyVertices } from "./ready-vertices.js";
 
 export type VisitOutcome = "done" | "failed";
 
@@ -16,13 +16,11 @@ export interface Gate {
   onChange(listener: () => void): void;
 }
 
-export interface WalkOptions<V> {
+export interface WalkOptions<V> extends ReadyOrder<V> {
   /** Does the work of one vertex. Rejecting or throwing means a bug: the walk starts nothing more and rejects too. */
   readonly visit: (vertex: V) => VisitOutcome | Promise<VisitOutcome>;
   /** The maximum number of visits in flight, which bounds memory use. Unlimited by default. */
   readonly atOnce?: number;
-  /** Of the vertices that are ready, the highest rank is visited first, and among equals the earliest. Not negative. */
-  readonly rankOf?: ((vertex: V) => number) | undefined;
   /** Called for a vertex that is not visited, because of a failure before it or the end of the walk. */
   readonly onSkip?: (vertex: V) => void;
   /** Called with the index of each vertex once it is done, has failed or is skipped. */
@@ -39,34 +37,6 @@ export interface WalkReport {
   readonly skipped: number;
 }
 
-/** The numbers of the vertices whose dependencies have finished, in the order of their visits. */
-class ReadyVertices<V> {
-  readonly #vertices: readonly V[];
-  readonly #rankOf: WalkOptions<V>["rankOf"];
-  readonly #ranked = new RankedQueue<Ranked & { readonly index: number }>();
-  readonly #others: number[] = [];
-  #arrivals = 0;
-  #next = 0;
-
-  constructor({ vertices }: Graph<V>, rankOf: WalkOptions<V>["rankOf"]) {
-    this.#vertices = vertices;
-    this.#rankOf = rankOf;
-  }
-
-  add(index: number): void {
-    const vertex = this.#vertices[index];
-    const rank = vertex === undefined ? 0 : (this.#rankOf?.(vertex) ?? 0);
-    if (rank > 0) this.#ranked.add({ rank, arrival: this.#arrivals++, index });
-    else this.#others.push(index);
-  }
-
-  take(): number | undefined {
-    const ranked = this.#ranked.take();
-    if (ranked !== undefined) return ranked.index;
-    return this.#next < this.#others.length ? this.#others[this.#next++] : undefined;
-  }
-}
-
 /**
  * Visit each vertex of an acyclic graph as soon as its dependencies finish. The dependents of a failed or skipped
  * vertex are skipped; the rest continue. A synchronous visit does not yield to the event loop.
@@ -77,13 +47,14 @@ export function walkGraph<V>(graph: Graph<V>, options: WalkOptions<V>): Promise<
     const waitingFor = graph.dependencies.map((dependencies) => dependencies.length);
     const blocked = new Uint8Array(graph.vertices.length);
     const report = { done: 0, failed: 0, skipped: 0 };
-    const ready = new ReadyVertices(graph, options.rankOf);
+    const ready = new ReadyVertices(graph, options);
     let running = 0;
     let held = 0;
     let bug: { readonly error: unknown } | undefined;
 
     const settle = (index: number, outcome: keyof WalkReport): void => {
       report[outcome]++;
+      ready.settle(index);
       options.onSettled?.(index);
       for (const dependent of graph.dependents[index] ?? []) {
         if (outcome !== "done") blocked[dependent] = 1;

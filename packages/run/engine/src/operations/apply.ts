@@ -33,6 +33,7 @@ import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { type ChangeStep, ChangeTally, isChange } from "../walk/apply/change-tally.js";
+import { DeletionsFirst, isMixed } from "../walk/apply/deletions-first.js";
 import { expectedDurations } from "../walk/apply/durations.js";
 import type { PlannedInstances } from "../walk/apply/expand-planned.js";
 import { plannedOperations } from "../walk/apply/planned-operations.js";
@@ -120,15 +121,19 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const unverified = new UnverifiedResults(graph, plan);
   const storable = (state: State): State => unverified.omitFrom(unchecked.omitFrom(state));
   const journal = request.onStart?.(storable(start));
-  journal?.expect?.(() => rollouts?.operations(built) ?? plannedOperations(graph), context.parallelism);
+  journal?.expect?.(() => rollouts?.operations(built) ?? plannedOperations(graph, plan), context.parallelism);
   const drain = new Drain(context.drain, plan, () => findTiedChanges({ config, dialect, plan, schemas }));
   const interruptions = [context.signal, journal?.halted].filter((signal) => signal !== undefined);
   const interrupted = AbortSignal.any(interruptions);
   const stop = AbortSignal.any([...interruptions, drain.stopped]);
   const tally = new ChangeTally(graph.vertices, working);
   request.onWalk?.(() => tally.standing());
+  const deletionsFirst = isMixed(plan) ? new DeletionsFirst() : undefined;
+  // A rank would let a creation overtake a deletion, or keep a replaced object down for longer.
+  const rankOf = deletionsFirst === undefined ? rankVertices(graph, expectedDurations(plan, context)) : undefined;
   const run: ApplyRun = {
-    ...createRun({ ...runInput, rankOf: rankVertices(graph, expectedDurations(plan, context)) }),
+    ...createRun({ ...runInput, rankOf }),
+    deletionsFirst,
     ...planned,
     timeline: request.timeline,
     plannedOutputs: knownOutputs(plan),

@@ -21,7 +21,7 @@ export interface TimedCall {
 /** After this many turns of the event loop without a new call, the engine is taken to wait for the clock. */
 const quietTurns = 8;
 
-/** A cloud in virtual time. Each change of a `test_quick` or `test_slow` takes its `seconds`. */
+/** A cloud in virtual time. Each change of a `test_quick` or `test_slow` takes its `seconds`, and so does an apply's configuration of the provider. */
 export class TimedCloud {
   now = 0;
   /** Of the last apply, in the order of their starts. */
@@ -30,6 +30,7 @@ export class TimedCloud {
   timings: ApplyTimings | undefined;
   /** Called when a call starts. */
   onCall: ((name: string) => void) | undefined;
+  #isApplying = false;
   readonly #types: readonly string[];
   #running: { readonly end: number; readonly finish: () => void }[] = [];
 
@@ -47,9 +48,11 @@ export class TimedCloud {
     this.now = 0;
     this.calls = [];
     const timeline = new Timeline(() => this.now * 1000);
+    this.#isApplying = true;
     const { state, diagnostics } = await this.#drive(
       apply(context, { plan: planned.value, variables: new Map(), timeline }),
     );
+    this.#isApplying = false;
     this.state = state;
     this.timings = applyTimings(timeline, planned.value, context);
     return formatDiagnostics([...planned.diagnostics, ...diagnostics]);
@@ -109,7 +112,17 @@ export class TimedCloud {
         delete: ({ prior }) => this.#call("destroy", prior),
       }),
     );
-    return createProvider(defineProvider({ name: "test", version: "1.0.0", schema: {}, resources }));
+    return createProvider(
+      defineProvider({
+        name: "test",
+        version: "1.0.0",
+        schema: { seconds: attr.integer({ optional: true }) },
+        configure: async ({ config: { seconds } }) => {
+          if (this.#isApplying && typeof seconds === "number") await this.#call("configure", { name: "test", seconds });
+        },
+        resources,
+      }),
+    );
   }
 }
 

@@ -7,9 +7,12 @@ import type { Turn } from "./timings/timeline.js";
 export function takeTurn<T>(
   vertex: Vertex,
   limiter: Limiter,
-  { rankOf, timeline }: Run,
+  { rankOf, deletionsFirst, timeline }: Run,
   work: () => Promise<T>,
   purpose?: Turn["purpose"],
 ): Promise<T> {
-  return limiter.run(timeline?.timed(vertex, work, purpose) ?? work, rankOf?.(vertex));
+  const task = timeline?.timed(vertex, work, purpose) ?? work;
+  const ask = (): Promise<T> => limiter.run(task, rankOf?.(vertex));
+  const givesWay = deletionsFirst !== undefined && vertex.kind === "apply" && purpose === undefined;
+  return givesWay ? deletionsFirst.giveWay().then(ask) : ask();
 }

@@ -3,6 +3,7 @@ import { type Diagnostic, type DiagnosticSink, hasErrors, traced } from "@landfo
 import { LiveResource } from "../evaluate/live-resource.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "../resource/findings.js";
+import { precedencesIn } from "./apply/deletions-first.js";
 import { openWalkLog } from "./log-walk.js";
 import { ProviderGate } from "./provider-gate.js";
 import { releaseProviders } from "./release-providers.js";
@@ -83,6 +84,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     },
     atOnce: holdsVerticesBack ? Number.POSITIVE_INFINITY : verticesAtOnce(context) + (walking.waitingVertices ?? 0),
     rankOf: walking.run.rankOf,
+    precedences: walking.run.deletionsFirst && precedencesIn(graph),
     ...(signal && { signal }),
   };
   const name = walking.name.replace(/^walk/, "Walk ");

@@ -21,7 +21,7 @@ const firstVersionWithWaves = 2;
  */
 export const rulesVersionSuffix = "+landform-rules";
 
-/** `prevent_destroy` has done its work once there is a plan, and `takes` changes no result. */
+/** `prevent_destroy` has done its work once there is a plan, and `takes` only affects the order of starts. */
 export function applyNeedsRules({ lifecycleRules = [], rollouts }: StoredRules): boolean {
   if (rollouts !== undefined) return true;
   return lifecycleRules.some(

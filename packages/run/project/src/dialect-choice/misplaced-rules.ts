@@ -30,7 +30,7 @@ export function misplacedRules({ directory, env, dialect }: Project): readonly D
 
 /**
  * The text of each `lifecycle` block in the content of a `landform.hcl`. Line endings and alignment do not count, and
- * neither does `takes`, which changes no result.
+ * neither does `takes`, which only affects the order of starts.
  */
 export function ruleTexts(bytes: Uint8Array | undefined): readonly string[] {
   if (bytes === undefined) return [];

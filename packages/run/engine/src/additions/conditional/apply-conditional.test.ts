@@ -66,7 +66,7 @@ describe("a step that a decision needs", () => {
     const steps = added("n", "n") + updated("u") + lookup + updated("v", "data.test_data.d");
     const source = steps + object("a", zone, "depends_on = [test_object.n, test_object.v]");
     expect(await change(source)).toMatchObject({
-      log: "update site, create n, update u, read d, update v",
+      log: "update site, update u, create n, read d, update v",
       errors: [],
     });
   });

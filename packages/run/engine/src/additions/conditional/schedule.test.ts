@@ -92,7 +92,8 @@ describe("a successor that fails while an old object of its type is undecided", 
   const admin = (value) =>
     site +
     block("slow", "count = $V - 1", "depends_on = [test_object.site]") +
-    block("admin", `fixed = ${later(value)}`, "depends_on = [svc_item.slow]");
+    block("slower", "count = $V - 1", "depends_on = [svc_item.slow]") +
+    block("admin", `fixed = ${later(value)}`, "depends_on = [svc_item.slower]");
   const shop = block("shop", 'fixed = "shop$V"');
   const curedByDestruction = (service) => {
     service.onCall = (call) => call === "destroy admin" && service.failing.clear();

@@ -96,7 +96,9 @@ function forget(object: DoubtedObject, run: ApplyRun): void {
  */
 async function destroyDoubted(vertex: DestroyVertex, execute: Executor, run: ApplyRun): Promise<Findings> {
   const diags = new DiagnosticList();
-  const answer = await lookFor(vertex.change, run, diags);
+  const reading = lookFor(vertex.change, run, diags);
+  run.deletionsFirst?.announceRead(reading);
+  const answer = await reading;
   if (answer === "exists") return execute(vertex);
   if (answer === "unknown" && !diags.hasErrors && !run.isStopping())
     diags.add(cannotLookFor(formatObject(vertex.change)));

@@ -24,7 +24,9 @@ export function withSuspectsRead(execute: Executor, run: ApplyRun): Executor {
   if (suspectsOf(run).unchanged.size === 0) return execute;
   return (vertex) => {
     const reading = vertex.kind === "destroy" ? readBeforeDeletion(vertex.change, run) : undefined;
-    return reading === undefined ? execute(vertex) : reading.then(() => execute(vertex));
+    if (reading === undefined) return execute(vertex);
+    run.deletionsFirst?.announceRead(reading);
+    return reading.then(() => execute(vertex));
   };
 }
 

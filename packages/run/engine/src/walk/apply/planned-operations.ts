@@ -1,20 +1,20 @@
-import type { Graph } from "@landform/dag";
+import { type Graph, walkGraph } from "@landform/dag";
+import type { Plan } from "@landform/plan";
 import type { ProviderOperation } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../../graph/vertex.js";
+import { isMixed, precedencesIn } from "./deletions-first.js";
 
-/** The provider calls of an apply graph in breadth-first order, which is their order if all take equally long. */
-export function plannedOperations(graph: Graph<Vertex>): readonly ProviderOperation[] {
-  const waitingFor = graph.dependencies.map((dependencies) => dependencies.length);
-  const ready = waitingFor.flatMap((count, index) => (count === 0 ? [index] : []));
+/** The provider calls of an apply graph, in the order that they have if all take equally long. */
+export function plannedOperations(graph: Graph<Vertex>, plan: Plan): readonly ProviderOperation[] {
   const operations: ProviderOperation[] = [];
-  for (const index of ready) {
-    const vertex = graph.vertices[index];
-    if (vertex !== undefined && callsProvider(vertex)) operations.push(operationAt(vertex));
-    for (const dependent of graph.dependents[index] ?? []) {
-      waitingFor[dependent] = (waitingFor[dependent] ?? 0) - 1;
-      if (waitingFor[dependent] === 0) ready.push(dependent);
-    }
-  }
+  // A walk whose visits are all synchronous has ended when it returns.
+  void walkGraph(graph, {
+    precedences: isMixed(plan) ? precedencesIn(graph) : undefined,
+    visit: (vertex) => {
+      if (callsProvider(vertex)) operations.push(operationAt(vertex));
+      return "done";
+    },
+  });
   return operations;
 }
 

@@ -108,13 +108,28 @@ describe("takes", () => {
   it.each([
     { kind: "certain", fixed: "test_quick.source.value" },
     { kind: "conditional", fixed: "test_quick.source.result" },
-  ])("starts both steps of a $kind replacement first", async ({ fixed }) => {
+  ])("is ignored in an apply with a $kind replacement", async ({ fixed }) => {
+    const callsWith = async (rules: string) => {
+      const cloud = new TimedCloud();
+      const version = (value: string) =>
+        files(
+          bulk(value) + timed("test_quick.source", 1, value) + timed("test_slow.cluster", 100, `fixed = ${fixed}`),
+          rules,
+        );
+      await cloud.apply(version('value = "1"'));
+      expect(await cloud.apply(version('value = "2"'))).toBe("");
+      expect(cloud.timings?.rules).toEqual([]);
+      return cloud.calls;
+    };
+    expect(await callsWith(rule)).toEqual(await callsWith(""));
+  });
+
+  it("counts in an apply that only forgets objects beside its creations", async () => {
     const cloud = new TimedCloud();
-    const version = (value: string) =>
-      files(bulk(value) + timed("test_quick.source", 1, value) + timed("test_slow.cluster", 100, `fixed = ${fixed}`));
-    await cloud.apply(version('value = "1"'));
-    expect(await cloud.apply(version('value = "2"'))).toBe("");
-    expect(cloud.now).toBe(201);
+    await cloud.apply({ "main.tf": timed("test_quick.old", 1) });
+    const removed = "removed {\n from = test_quick.old\n lifecycle { destroy = false }\n}\n";
+    await cloud.apply(files(bulk() + chain() + removed));
+    expect(cloud.startOf("create cluster")).toBe(3);
   });
 
   it.each([

@@ -2,6 +2,7 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Plan } from "@landform/plan";
 import { formatVertex } from "../../graph/vertex.js";
 import type { OperationContext } from "../../operation.js";
+import { isMixed } from "../apply/deletions-first.js";
 import { expectedDurations } from "../apply/durations.js";
 import { sum } from "./statistics.js";
 import { type SuggestedRule, suggestRules } from "./suggest-rules.js";
@@ -70,13 +71,16 @@ export function applyTimings(
       ranMs: Math.round(ranMs),
       waitedMs: Math.round(waitedMs),
     })),
-    rules: suggestRules({
-      chain,
-      all: turns.map(measure),
-      elapsedMs,
-      durationOf: expectedDurations(plan, settings),
-      parallelism: settings.parallelism,
-    }),
+    // A mixed apply would ignore the rules.
+    rules: isMixed(plan)
+      ? []
+      : suggestRules({
+          chain,
+          all: turns.map(measure),
+          elapsedMs,
+          durationOf: expectedDurations(plan, settings),
+          parallelism: settings.parallelism,
+        }),
   };
 }
 
