@@ -1,3 +1,4 @@
+import { dynamicUnknown } from "@landform/cty";
 import type { FunctionTable, Scope } from "@landform/hcl";
 import {
   concealedState,
@@ -31,21 +32,19 @@ export function refusesKeys(
   return refusesSecret(context, findSecret, 'The console cannot hide it. Use "show" or "plan", which do.');
 }
 
-/** `scope` with a `nonsensitive` that returns its argument unchanged. The configuration's own calls are not affected. */
+/** `scope` in which no function removes a mark. The configuration's own calls are not affected. */
 export function keepingMarks(scope: Scope): Scope {
-  const table = functionsOf(scope);
-  if (table === undefined) return scope;
-  const functions: FunctionTable = {
+  const { functions: table, parent } = scope;
+  const functions: FunctionTable | undefined = table && {
     ...table,
     get(name, dialect) {
       const found = table.get(name, dialect);
-      if (found === undefined || !/^(?:core::)?nonsensitive$/.test(name)) return found;
-      return { ...found, call: (args, type) => args[0] ?? found.call(args, type) };
+      if (found === undefined) return undefined;
+      if (/^(?:core::)?nonsensitive$/.test(name)) return { ...found, call: (args) => args[0] ?? dynamicUnknown };
+      // A template can call `nonsensitive` too. Without `allowMarked`, the marks of its variables go to its result.
+      if (!/^(?:core::)?templatestring$/.test(name)) return found;
+      return { ...found, parameters: found.parameters.map((each) => ({ ...each, allowMarked: false })) };
     },
   };
-  return { ...scope, functions };
-}
-
-function functionsOf({ functions, parent }: Scope): FunctionTable | undefined {
-  return functions ?? (parent && functionsOf(parent));
+  return { ...scope, ...(functions && { functions }), ...(parent && { parent: keepingMarks(parent) }) };
 }
