@@ -114,6 +114,7 @@ export {
   concealCopies,
   concealEarlierCopies,
   concealStored,
+  copiedKeys,
   objectSecrets,
   secretArgumentMarks,
 } from "./secrets/provider-copies.js";

@@ -41,6 +41,8 @@ export interface StateMarks {
   shownKey(key: string, block: string, root: ModuleNode): string;
   /** Make `shownKey` hide these keys. */
   concealKeys(keys: readonly string[]): void;
+  /** Make `shownKey` hide these copies of a secret. Saved plans and the next record keep them. */
+  addCopiedKeys(keys: readonly string[]): void;
   /** Make `shownKey` hide the keys that `plan` removes, if no record tells whether they came from a secret. */
   concealRemovedKeys(plan: MarkedPlan): void;
   /** Whether `state`, or with `isPlanned` the next one, may have an instance key that comes from a secret. */

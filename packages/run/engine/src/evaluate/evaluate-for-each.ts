@@ -12,6 +12,7 @@ import {
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
+import { copiedKeys } from "@landform/plan";
 import { valueError } from "../diagnostics.js";
 import { applyInTwoSteps } from "./evaluate-count.js";
 import { evaluateValue } from "./evaluate-value.js";
@@ -33,6 +34,7 @@ export function evaluateForEach(
   }
   const values = plain.type.kind === "set" ? byText(plain) : asMap(plain);
   if (!value.marks.has("concealed")) return { kind: "forEach", values };
+  context.onCopiedKeys?.(copiedKeys([...values.keys()], value.marks));
   const concealed = new Map([...values].map(([key, each]) => [key, withMarks(each, value.marks)]));
   return { kind: "forEach", values: concealed, keyMarks: value.marks };
 }

@@ -12,4 +12,5 @@ export interface RepetitionContext {
   readonly defersUnknown?: boolean;
   /** It was not known when it mattered, whatever it would be now. */
   readonly isLeftUnknown?: boolean;
+  readonly onCopiedKeys?: ((keys: readonly string[]) => void) | undefined;
 }

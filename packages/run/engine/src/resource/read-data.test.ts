@@ -60,7 +60,7 @@ describe("readData", () => {
 
   it("marks a secret argument in the result, and conceals its copies", async () => {
     const plain = thing({ name: "s3cret-name" });
-    const answer = { state: thing({ id: "1", name: "s3cret-name", arn: "arn:s3cret-name" }) };
+    const answer = { state: thing({ id: "1", name: "s3cret-name", arn: "https://s3cret-name" }) };
     const { result, requests } = await read(answer, { given: withSensitive(plain, "name") });
     expect(requests.readDataSource.config).toEqual(plain);
     expect(marksIn(result)).toEqual([".arn concealed", ".name sensitive"]);

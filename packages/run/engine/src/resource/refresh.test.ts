@@ -135,7 +135,7 @@ describe("a secret in a refreshed object", () => {
   });
 
   it("is concealed where the provider has newly copied it", async () => {
-    const newState = thing({ id: "1", name: "s3cret-name", arn: "arn:v2:s3cret-name" });
+    const newState = thing({ id: "1", name: "s3cret-name", arn: "https://v2:s3cret-name" });
     const { result } = await refresh({ newState }, { prior });
     expect(marksIn(result.object.value)).toEqual([".arn concealed", ".name sensitive"]);
   });

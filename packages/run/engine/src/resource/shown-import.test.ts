@@ -51,7 +51,7 @@ describe("concealImported", () => {
     ],
     [
       "the copies of a sensitive attribute",
-      withSensitive(thing({ name: "s3cret-name", arn: "arn:s3cret-name" }), "name"),
+      withSensitive(thing({ name: "s3cret-name", arn: "https://s3cret-name" }), "name"),
       { id },
       [".arn concealed", ".name sensitive"],
     ],

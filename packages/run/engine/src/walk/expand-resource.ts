@@ -52,6 +52,7 @@ export function repetitionContext(run: Run, module: LiveModule, excludable: stri
     allowUnknown: deferralAllowed,
     defersUnknown: deferralAllowed,
     isLeftUnknown: unexpanded !== "any" && unexpanded.has(excludable),
+    onCopiedKeys: context.onCopiedKeys,
   };
 }
 

@@ -25,7 +25,7 @@ import {
 import { attributeAtPath, type BlockSchema, sensitivePaths } from "@landform/schema";
 import type { StoredObject } from "@landform/state";
 import { outermost } from "./conceal-plan.js";
-import { copyFinder } from "./copy-finder.js";
+import { copyFinder, isSearchable } from "./copy-finder.js";
 import { earlierSecrets } from "./earlier-secrets.js";
 import { isPlainPart, type SecretTexts, secretTextsOf } from "./secret-texts.js";
 import { keysOf, minDigits, textOf, textsIn } from "./value-texts.js";
@@ -76,8 +76,12 @@ function withCopiesOf(secrets: readonly Secret[], value: Value, object: Provider
   if (secrets.length === 0 || value.kind !== "known") return value;
   const copies = [...repeatedArguments(value, secrets, object)];
   const openTexts = unmarkedTexts(object.config ?? value, object);
-  const searches = [...Map.groupBy(secrets, ({ marks }) => [...marks].join()).values()].map((group) =>
-    searchFor(group, openTexts),
+  const bySchema = sensitivePaths(value, object.schema);
+  const isCredential = ({ path }: Secret): boolean =>
+    bySchema.some((each) => pathStartsWith(path, each) || pathStartsWith(each, path));
+  const groups = Map.groupBy(secrets, (each) => [isCredential(each), ...each.marks].join()).values();
+  const searches = Array.from(groups, (group) =>
+    searchFor(group, openTexts, group.some(isCredential) ? [] : namesOf(value)),
   );
   walkValue(value, (path, part) => {
     if (isSecret(part.marks) || openTexts.has(textOf(part))) return false;
@@ -87,6 +91,15 @@ function withCopiesOf(secrets: readonly Secret[], value: Value, object: Provider
     return found.length === 0;
   });
   return markAtPaths(value, copies);
+}
+
+/** An object's `id` and `arn` are public, unless one is marked, or could carry a token as a URL or a document does. */
+function namesOf(value: Value): readonly string[] {
+  const parts = ["id", "arn"].map((name) => applyPath(value, [attributeStep(name)]));
+  const known = parts.filter((part) => part.kind === "known");
+  return known.some(({ marks }) => isSecret(marks))
+    ? []
+    : known.map(textOf).filter((text) => !/:\/\/|[\s={[]/.test(text));
 }
 
 /** Undo an earlier search for the secrets with these `secretLabels`. */
@@ -164,6 +177,11 @@ function argumentMarks(address: AbsResource, path: Path): Marks {
   return concealingMarks(`the secret in ${block}${formatPath(path.slice(0, 1))}`);
 }
 
+/** Those `keys` of a collection that may be a provider's copy of a secret. A secret variable has its own rule for keys. */
+export function copiedKeys(keys: readonly string[], marks: Marks): readonly string[] {
+  return secretLabelsOf(marks).some((each) => /^the secret in (?!var\.)/.test(each)) ? keys.filter(isSearchable) : [];
+}
+
 function marksAt(value: Value, path: Path): Marks {
   const part = applyPath(value, path);
   return part.kind === "pathError" ? value.marks : part.marks;
@@ -208,11 +226,10 @@ function secretPlaces(value: Value): readonly Path[] {
 function searchFor(
   secrets: readonly Secret[],
   openTexts: ReadonlySet<string>,
+  names: readonly string[],
 ): { readonly marks: Marks; readonly isCopy: (part: Value) => boolean } {
-  const isInText = copyFinder(
-    secrets.flatMap(({ texts }) => texts),
-    openTexts,
-  );
+  const texts = secrets.flatMap((secret) => secret.texts);
+  const isInText = copyFinder(texts, openTexts, names);
   return {
     marks: secrets[0]?.marks ?? concealingMarks(),
     isCopy: (part) => isInText(textOf(part)) || (part.type.kind === "map" && keysOf(part).some(isInText)),

@@ -27,6 +27,8 @@ export interface EarlierMarks {
   readonly saved: VersionMarks | undefined;
   /** The variables that took a secret from outside, and are still declared. A run that Terragrunt starts gets them unmarked. */
   readonly inputs: readonly string[];
+  /** The instance keys that the run has taken from a provider's copy of a secret. */
+  readonly copiedKeys?: ReadonlySet<string>;
 }
 
 /** The marks of the version that an apply has left. One that has not evaluated everything only adds places. */
@@ -42,10 +44,11 @@ export function appliedMarks(
     applied.isInferred === true ||
     (sources === undefined && (earlier.inputs.length > 0 || [...state.resources.values()].some(isRemoteState)));
   const isWhole = !applied.isPartial && !isBlind && evaluatesAllObjects(plan);
-  const isSecretKey = sources?.keyTest(root);
+  const isReceived = sources?.keyTest(root);
+  const isSecretKey = (key: string, block: string) => earlier.copiedKeys?.has(key) || isReceived?.(key, block);
   const keys = instancesOf(state)
     .flatMap(({ address }) => keysIn(address))
-    .filter(({ key, block }) => isSecretKey?.(key, block) === true || (!isWhole && isMarkedKey(old, key)));
+    .filter(({ key, block }) => isSecretKey(key, block) === true || (!isWhole && isMarkedKey(old, key)));
   const outputs = [...state.outputs].flatMap(([name, { concealed, secretLabels }]) => {
     const kept = isWhole ? undefined : old.outputs.get(name);
     return concealed || kept ? [[name, concealed ? recordedLabels(secretLabels) : (kept ?? [])] as const] : [];

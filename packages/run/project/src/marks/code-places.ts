@@ -34,7 +34,7 @@ export function codePlaces(
   }));
 }
 
-/** A plan shows these keys, as Terraform does. The history hides them once their instances are gone. */
+/** The blocks whose keys may come from a copy. The history hides those keys once their instances are gone. */
 export function copiedKeyEntries(root: ModuleNode, state: State): readonly string[] {
   const copies = instancesOf(state).map(({ address, current }) => ({ address, paths: current?.concealed ?? [] }));
   return copiedKeyBlocks(root, copies).map(keysEntry);

@@ -1,3 +1,4 @@
+import type { ModuleNode } from "@landform/config";
 import { type MarkedProject, marksOf, type SavedMarks, type StateMarks } from "../other-states.js";
 
 /** The marks of a project, which gets them now if it has none. `stored` is the state that it has read. */
@@ -16,4 +17,14 @@ export async function readMarksInto(project: MarkedProject, stored: SavedMarks):
   const marks = marksOf(project);
   if (marks !== undefined) marks.onRead(stored);
   else if (stored.marks !== undefined) await keepMarks(project, stored);
+}
+
+/** Whether a plan may find a secret instance key, which only the marks of its project can hide. */
+export function usesForEach({ module, children }: ModuleNode): boolean {
+  const blocks = [
+    ...module.managedResources.values(),
+    ...module.dataResources.values(),
+    ...module.moduleCalls.values(),
+  ];
+  return blocks.some(({ forEach }) => forEach !== undefined) || [...children.values()].some(usesForEach);
 }

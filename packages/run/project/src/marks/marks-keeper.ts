@@ -5,6 +5,7 @@ import { isPlainWord, type Plan } from "@landform/plan";
 import {
   concealState,
   decodeRecord,
+  digestOf,
   encodeRecord,
   hasMarks,
   instancesOf,
@@ -32,6 +33,7 @@ import type { SecretSources } from "./secret-sources.js";
 export class MarksKeeper implements StateMarks {
   readonly #sources: SecretSources | undefined;
   readonly #placeholders = new Map<string, string>();
+  readonly #copiedKeys = new Set<string>();
   #version: Version = { lineage: "", serial: 0 };
   #record = noRecord;
   #marks = marksOfVersion(noRecord, this.#version);
@@ -106,6 +108,7 @@ export class MarksKeeper implements StateMarks {
   shownKey(key: string, block: string, root: ModuleNode): string {
     const isSecret = (): boolean =>
       this.#concealedKeys.has(key) ||
+      this.#copiedKeys.has(key) ||
       isMarkedKey(this.#marks, key) ||
       this.#sources?.keyTest(root)(key, block) === true;
     if (!this.#placeholders.has(key) && isSecret())
@@ -115,6 +118,10 @@ export class MarksKeeper implements StateMarks {
 
   concealKeys(keys: readonly string[]): void {
     this.#concealedKeys = new Set(keys);
+  }
+
+  addCopiedKeys(keys: readonly string[]): void {
+    for (const key of keys) this.#copiedKeys.add(key);
   }
 
   concealRemovedKeys(plan: MarkedPlan): void {
@@ -127,7 +134,7 @@ export class MarksKeeper implements StateMarks {
     const keys = instancesOf(state).flatMap(({ address }) => keysIn(address));
     return (
       keys.some(({ key, block }) => this.shownKey(key, block, root) !== key || (isUnrecorded && !isPlainWord(key))) ||
-      (isPlanned && this.#sources?.hasSecretForEach(root) === true)
+      (isPlanned && (this.#copiedKeys.size > 0 || this.#sources?.hasSecretForEach(root) === true))
     );
   }
 
@@ -144,9 +151,10 @@ export class MarksKeeper implements StateMarks {
     }
     for (const [digest, places] of readPlaces(this.#sources))
       objects.set(digest, outermostPlaces([...(objects.get(digest) ?? []), ...places]));
-    if (metadata.marks === undefined && !this.hasSecretSource && objects.size === 0) return undefined;
+    const keys = new Set([...marks.keys, ...Array.from(this.#copiedKeys, (key) => digestOf(key))]);
+    if (metadata.marks === undefined && !this.hasSecretSource && objects.size + keys.size === 0) return undefined;
     return encodeRecord({
-      latest: { ...marks, objects },
+      latest: { ...marks, objects, keys },
       version: metadata,
       spans: [],
       variables: this.#sources?.variables,
@@ -165,7 +173,8 @@ export class MarksKeeper implements StateMarks {
     const copy = decodeRecord(plan.metadata.marks);
     const saved = copy.links === undefined && copy.hasSecretSource === undefined ? undefined : copy.latest;
     const earlierInputs = (this.#record.inputs ?? []).filter((name) => root.module.variables.has(name));
-    const marks = appliedMarks(applied, { stored: this.#marks, saved, inputs: earlierInputs }, this.#sources);
+    const earlier = { stored: this.#marks, saved, inputs: earlierInputs, copiedKeys: this.#copiedKeys };
+    const marks = appliedMarks(applied, earlier, this.#sources);
     // A root that can take a secret gets a record before it does. Otherwise its first secret would hide all old values.
     const mayTakeSecrets = this.#sources?.variables !== undefined || this.hasSecretSource;
     const isEmpty = state.resources.size + state.outputs.size === 0;

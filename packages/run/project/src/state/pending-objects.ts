@@ -1,5 +1,5 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { plainKey } from "@landform/cty";
+import { type Path, plainKey } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
 import { commandFor, commandOf, type Dialect } from "@landform/dialect";
 import { quoteText } from "@landform/hcl";
@@ -72,18 +72,20 @@ export function notMigrated(workspace: string, dialect: Dialect): Diagnostic {
 }
 
 function visibleId(object: StoredObject): string | undefined {
-  const isSensitive = object.sensitivePaths.some(
-    ([step]) => step === undefined || ("name" in step && step.name === "id"),
-  );
+  const isSensitive = secretPaths(object).some(([step]) => step === undefined || plainKey(step) === "id");
   const id: unknown = JSON.parse(identityOf(object));
   if (isSensitive || (typeof id !== "string" && typeof id !== "number")) return undefined;
-  // A journal does not say where the provider has copied a secret.
+  // A journal has no schema, which would tell a name from a credential.
   const isCopy = copyFinder([{ secrets: sensitiveTexts(object), derived: [] }]);
   return isCopy(String(id)) ? undefined : String(id);
 }
 
+function secretPaths({ sensitivePaths, concealed = [] }: StoredObject): readonly Path[] {
+  return [...sensitivePaths, ...concealed.map(({ path }) => path)];
+}
+
 /** The texts at each marked place. A path skips the `value` in which an attribute of any type is stored. */
-function sensitiveTexts({ attributesJson = "{}", sensitivePaths }: StoredObject): readonly (readonly string[])[] {
+function sensitiveTexts(object: StoredObject): readonly (readonly string[])[] {
   const memberOf = (value: unknown, key: string | number | undefined): unknown => {
     if (Array.isArray(value)) return typeof key === "number" ? value[key] : value;
     return isRecord(value) ? (value[String(key)] ?? memberOf(value.value, key)) : value;
@@ -92,14 +94,14 @@ function sensitiveTexts({ attributesJson = "{}", sensitivePaths }: StoredObject)
     if (typeof value === "string" || typeof value === "number") return [String(value)];
     return isRecord(value) || Array.isArray(value) ? Object.values(value).flatMap(textsIn) : [];
   };
-  const attributes: unknown = JSON.parse(attributesJson);
-  return sensitivePaths.map((path) => textsIn(path.map(plainKey).reduce(memberOf, attributes)));
+  const attributes: unknown = JSON.parse(object.attributesJson ?? "{}");
+  return secretPaths(object).map((path) => textsIn(path.map(plainKey).reduce(memberOf, attributes)));
 }
 
 /** An identity repeats attributes without their marks, so it is shown only for an object without secrets. */
-function identityArgument({ identityJson, sensitivePaths }: StoredObject): string | undefined {
-  const identity: unknown = JSON.parse(identityJson ?? "null");
-  if (!isRecord(identity) || sensitivePaths.length > 0) return undefined;
+function identityArgument(object: StoredObject): string | undefined {
+  const identity: unknown = JSON.parse(object.identityJson ?? "null");
+  if (!isRecord(identity) || secretPaths(object).length > 0) return undefined;
   const members = Object.entries(identity).map(
     ([name, value]) => `${literal(name)} = ${JSON.stringify(value).replaceAll(/([$%])\{/g, "$1$1{")}`,
   );
