@@ -24,7 +24,7 @@ it.skipIf(!haveReference)(
   "hides exactly the secrets on the command line (needs terraform and LANDFORM_TEST_MIRROR)",
   async ({ signal }) => {
     const seeds = [1, 2, 4];
-    const stories = seeds.map(createStory);
+    const stories = seeds.map((seed) => createStory(seed));
     expect(stories).toMatchObject([
       { link: "remote state", firstWriter: "terraform", rotates: true, hasOnlyLetters: true },
       { link: "remote state", firstWriter: "landform", rotates: false, hasOnlyLetters: false },

@@ -1,4 +1,4 @@
-// The findings that do not fail the oracle, on the command line and with `--server`. They are still counted.
+// The findings that do not fail the oracle, on the command line, with `--store` and with `--server`. They are still counted.
 
 const omittedElements =
   "A summary omits the old elements of a collection that becomes unknown, with or without a secret.";
@@ -13,6 +13,8 @@ export const terminalExceptions = [
   },
   { cases: [1003, 1021], fault: /^mask in show,/, reason: sensitiveVariable },
 ];
+
+export const pipelineExceptions = [];
 
 export const serverExceptions = [
   { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },

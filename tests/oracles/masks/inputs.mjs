@@ -24,8 +24,9 @@ export function valuesOf(story, step, { secrets, plains }, files) {
     name,
     textFor([name, plains, changes ? step : 0]),
   ]);
+  const names = story.hasNames && { team: textFor(["team", plains]) };
   return {
-    variables: { ...Object.fromEntries(plainValues), password: secret("password"), files },
+    variables: { ...Object.fromEntries(plainValues), ...names, password: secret("password"), files },
     upstream: { key: secret("key"), net: textFor(["net", plains]) },
   };
 }

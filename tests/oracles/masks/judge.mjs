@@ -38,6 +38,8 @@ const unsteady = [
   /\b[a-z]+-[A-Za-z\d]{16}\b(?<!s\d+-\w{16})/,
   /\d{4}-\d\d-\d\d[ T]\d\d:\d\d(?::[\d.]+)?/,
   /(?<=after |Plan: |Apply: )\d+m?s|(?<=serial )\d+/,
+  // The word that `random_pet` adds to its prefix.
+  /(?<=\w)~[a-z]+/,
   // The end of the temporary directory, in a path that a summary has shortened.
   /…[\w/-]*(?=\/files\/)/,
 ];
@@ -107,5 +109,5 @@ function linesOf(text) {
 }
 
 function valuesIn(text) {
-  return new Set(Array.from(text.matchAll(/"((?:inner-)?s\d+-[^"]+)"/g), ([, value]) => value));
+  return new Set(Array.from(text.matchAll(/"((?:inner-)?s\d+-[^"…]+)…?"/g), ([, value]) => value));
 }

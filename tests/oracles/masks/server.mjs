@@ -1,11 +1,11 @@
 // Plays a story on a build's server, and records its logs, pages and comments. A sensitive workspace variable takes the place of
 // a Terragrunt input, and another workspace that of the upstream root.
-import { createHash } from "node:crypto";
 import path from "node:path";
 import { Deployment, organization, until } from "../../support/deployment/deployment.mjs";
 import { writeFiles } from "../../support/directories.mjs";
 import { jobPoolOf } from "../catch-up/job-pool-of.mjs";
 import { linkedInputs, rootFiles, upstreamState, valuesOf } from "./inputs.mjs";
+import { uploadState } from "./stores.mjs";
 import { topPlaceholder } from "./terminal.mjs";
 
 const patienceMs = 180_000;
@@ -201,12 +201,8 @@ class Workspace {
     });
   }
 
-  async #pushState(id, state) {
-    const text = JSON.stringify(state);
-    const attributes = { serial: state.serial, md5: createHash("md5").update(text).digest("hex"), state: btoa(text) };
-    await this.deployment.api(`/workspaces/${id}/actions/lock`, {});
-    await this.deployment.api(`/workspaces/${id}/state-versions`, { attributes });
-    await this.deployment.api(`/workspaces/${id}/actions/unlock`, {});
+  #pushState(id, state) {
+    return uploadState(this.deployment, id, JSON.stringify(state));
   }
 
   #until(what, check) {

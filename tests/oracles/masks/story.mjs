@@ -23,7 +23,7 @@ const functions = [
   "urlencode(@)",
 ];
 
-export function createStory(seed) {
+export function createStory(seed, { withNames = false } = {}) {
   const random = createRandom(seed);
   /** How the root gets the outputs `key`, which is sensitive, and `net` of another root. */
   const link = random.pick(["none", "remote state", "remote state", "inputs"]);
@@ -38,7 +38,7 @@ export function createStory(seed) {
   ];
   const edited = edit(blocks, terms, random);
   const singles = blocks.filter(({ address, hasKeys }) => address.startsWith("terraform_data.") && !hasKeys);
-  return {
+  const story = {
     seed,
     link,
     firstWriter,
@@ -55,6 +55,36 @@ export function createStory(seed) {
     hasRepository: random.chance(0.5),
     /** On the server, only the workspace says that `password` is sensitive. */
     reliesOnWorkspace: firstWriter === "landform" && random.chance(0.6),
+  };
+  return withNames ? addNames(story, random) : story;
+}
+
+/**
+ * Add an object that is named after the sensitive variable `team`, which is no secret, and a policy that has its ID. The edit
+ * changes the policy. It may add instances whose keys are that name and a provider's copy of a secret.
+ */
+function addNames(story, random) {
+  const name = 'split("~", random_pet.named.id)[0]';
+  const named = (action) => `variable "team" { sensitive = true }
+resource "random_pet" "named" {
+  prefix    = "s900-\${var.team}"
+  separator = "~"
+  length    = 1
+}
+resource "terraform_data" "policy" { input = { target = "s901-\${${name}}", action = "${action}-\${var.action}" } }
+resource "terraform_data" "vault" { input = "s904-\${var.password}" }
+output "named" { value = random_pet.named.id }
+`;
+  const keyed = (label, key) => `resource "terraform_data" "${label}" { for_each = toset([${key}]) }\n`;
+  // A rotated copy is unknown in the plan.
+  const keys =
+    keyed("by_name", `"s905-\${${name}}"`) + (story.rotates ? "" : keyed("by_copy", "terraform_data.vault.output"));
+  const added = [named("s902"), named("s903") + (random.chance(0.7) ? keys : "")];
+  return {
+    ...story,
+    steps: story.steps.map((step, index) => ({ ...step, code: step.code + added[index] })),
+    plainVariables: [...story.plainVariables, { name: "action", changes: false }],
+    hasNames: true,
   };
 }
 

@@ -10,15 +10,16 @@ export const topPlaceholder = "/TOP";
 
 /**
  * Resolves to the text of each view, and to what the first apply has left. `terraformsFirst` is that of Terraform's play with
- * the same sets, from which a build starts if the story says so.
+ * the same sets, from which a build starts if the story says so. With `stored`, from stores.mjs, the state is remote, and each
+ * command runs in a fresh checkout with a new home directory.
  */
-export async function playInTerminal(story, sets, runner, terraformsFirst) {
-  const root = new Root(story, sets, runner);
+export async function playInTerminal(story, sets, runner, terraformsFirst, stored) {
+  const root = new Root(story, sets, runner, stored);
   try {
     const startsFromTerraform = !root.isTerraform && story.firstWriter === "terraform";
     root.write(0);
-    if (startsFromTerraform) root.restore(terraformsFirst);
-    await root.run(["init"]);
+    if (startsFromTerraform) await root.restore(terraformsFirst);
+    if (!stored) await root.run(["init"]);
     if (!startsFromTerraform) await root.view("first apply", ["apply", "-auto-approve"]);
     const first = root.isTerraform ? root.save() : undefined;
 
@@ -29,8 +30,9 @@ export async function playInTerminal(story, sets, runner, terraformsFirst) {
     await root.view("apply", ["apply", "../saved"]);
     await root.view("show", ["show"]);
     await root.view("output", ["output"]);
-    if (!root.isTerraform) await root.view("state diff", ["state", "diff"]);
-    if (!root.isTerraform && story.watched) await root.view("state history", ["state", "history", story.watched]);
+    const hasHistory = stored ? stored.hasHistory : !root.isTerraform;
+    if (hasHistory) await root.view("state diff", ["state", "diff"]);
+    if (hasHistory && story.watched) await root.view("state history", ["state", "history", story.watched]);
     return { views: root.views, first };
   } finally {
     removeDirectory(root.top);
@@ -40,21 +42,25 @@ export async function playInTerminal(story, sets, runner, terraformsFirst) {
 class Root {
   top = temporaryDirectory();
   views = {};
+  #home = path.join(this.top, "home");
   #variables = {};
+  #step = 0;
 
-  constructor(story, sets, runner) {
-    Object.assign(this, { story, sets, runner, isTerraform: runner.name === "terraform" });
+  constructor(story, sets, runner, stored) {
+    Object.assign(this, { story, sets, runner, stored, isTerraform: runner.name === "terraform" });
     if (!this.isTerraform) execFileSync("git", ["init", "--quiet", "--template=", this.top]);
-    const mirror = `filesystem_mirror { path = "${process.env.LANDFORM_TEST_MIRROR}" }`;
-    writeFiles(this.top, { ".terraformrc": `provider_installation {\n  ${mirror}\n}\n` });
   }
 
   write(step) {
-    const { story, top, isTerraform } = this;
+    const { story, top, stored, isTerraform } = this;
+    this.#step = step;
+    const mirror = `filesystem_mirror { path = "${process.env.LANDFORM_TEST_MIRROR}" }`;
+    writeFiles(this.#home, { ".terraformrc": `provider_installation {\n  ${mirror}\n}\n${stored?.cliConfig ?? ""}` });
     const { variables, upstream } = valuesOf(story, step, this.sets, path.join(top, "files"));
     const backendOf = (name) => `terraform {\n  backend "local" { path = "${top}/${name}.tfstate" }\n}\n`;
     const remoteState = { backend: "local", config: { path: "../up.tfstate" } };
-    writeFiles(path.join(top, "app"), { ...rootFiles(story, step, { remoteState }), "backend.tf": backendOf("app") });
+    const backend = stored?.backend ?? backendOf("app");
+    writeFiles(path.join(top, "app"), { ...rootFiles(story, step, { remoteState }), "backend.tf": backend });
     writeFiles(top, { "up.tfstate": JSON.stringify(upstreamState(step, upstream)) });
     // Terraform gets as variables what a build gets through a Terragrunt dependency.
     this.#variables = { ...variables, ...(isTerraform && linkedInputs(story, step, upstream)) };
@@ -72,19 +78,30 @@ inputs = { up_key = dependency.up.outputs.key, up_net = dependency.up.outputs.ne
     return { state, files: existsSync(files) ? readFiles(files) : {} };
   }
 
-  restore({ state, files }) {
-    writeFiles(this.top, { "app.tfstate": state.replaceAll(topPlaceholder, this.top) });
+  async restore({ state, files }) {
+    const text = state.replaceAll(topPlaceholder, this.top);
+    if (this.stored) await this.stored.upload(text);
+    else writeFiles(this.top, { "app.tfstate": text });
     writeFiles(path.join(this.top, "files"), files);
   }
 
+  /** Only the saved plan and the objects outlast a job. */
+  async #checkOut() {
+    for (const folder of [this.#home, path.join(this.top, "app")]) removeDirectory(folder);
+    this.write(this.#step);
+    await this.run(["init"]);
+  }
+
   async view(name, args) {
+    if (this.stored) await this.#checkOut();
     this.views[name] = (await this.run(args)).replaceAll(this.top, topPlaceholder);
   }
 
   async run(args) {
     const env = {
       PATH: process.env.PATH,
-      HOME: this.top,
+      HOME: this.#home,
+      ...this.stored?.env,
       CHECKPOINT_DISABLE: "1",
       TF_INPUT: "0",
       ...(this.isTerraform && { TF_CLI_ARGS: "-no-color" }),
