@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { asOwnUser, RunServer, resource, until } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { stored } from "./stored-copy.js";
-import { approve, endRestore, restore } from "./stored-server.js";
+import { approve, endRestore, restore, textOfPage } from "./stored-server.js";
 
 /** The files of one of the two uploads. Each plan replaces an object, and `seen` names the upload and its variable. */
 function upload(name: "approved" | "edited") {
@@ -23,16 +23,7 @@ describe.skipIf(!havePostgres)("the database of release 0.9.0 (needs PostgreSQL)
   const startEdit = async (name: string) =>
     server.startRun(await workspace(name), upload("edited"), { "auto-apply": true });
   const heldFor = (cause: string) => ({ status: "planned", "hold-reason": expect.stringContaining(cause) });
-
-  /** The text of a page, with a line for each row of its tables. */
-  async function page(name: string): Promise<string> {
-    const headers = { Cookie: await server.signIn(server.token) };
-    const { text } = await server.send("GET", `/app/default/${name}`, { headers });
-    return text
-      .replaceAll("\n", "")
-      .replaceAll("<tr", "\n<tr")
-      .replaceAll(/<[^>]*>/g, " ");
-  }
+  const page = (name: string) => textOfPage(server, name);
 
   beforeAll(async () => {
     await restore("server-0.9", server);

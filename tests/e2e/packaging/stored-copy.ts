@@ -8,8 +8,7 @@ import { sandbox } from "../../support/sandbox.js";
 export const stored = fileURLToPath(new URL("../../released/stored", import.meta.url));
 
 /** A copy of a stored directory. `run` expects the exit code `code`, and resolves to all output. */
-export function copyOf(name: string, env = {}) {
-  const box = sandbox();
+export function copyOf(name: string, env = {}, box = sandbox()) {
   cpSync(path.join(stored, name), box.directory, { recursive: true });
   const run = async (command: string, code = 0, variables = {}) => {
     const result = await box.run(command.split(" "), { env: { ...env, ...variables } });

@@ -45,3 +45,13 @@ export async function approve(server: RunServer, id: string): Promise<string> {
   expect(run, await server.log(id, "apply")).toMatchObject({ status: "applied" });
   return run["next-round-run-id"];
 }
+
+/** The text of a page of the organization `default`, with a line for each row of its tables. */
+export async function textOfPage(server: RunServer, name: string): Promise<string> {
+  const headers = { Cookie: await server.signIn(server.token) };
+  const { text } = await server.send("GET", `/app/default/${name}`, { headers });
+  return text
+    .replaceAll("\n", "")
+    .replaceAll("<tr", "\n<tr")
+    .replaceAll(/<[^>]*>/g, " ");
+}

@@ -1,0 +1,2 @@
+resource "terraform_data" "db" {}
+resource "terraform_data" "app" {}

@@ -1,0 +1,2 @@
+resource "box_server" "db" { name = "db" }
+resource "box_server" "web" { name = "web" }

@@ -1,0 +1,2 @@
+variable "value" {}
+resource "box_server" "db" { name = var.value }

@@ -1,0 +1,4 @@
+root "shop" {
+  backend = "local"
+  separate_files = true
+}

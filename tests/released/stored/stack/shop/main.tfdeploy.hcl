@@ -1,0 +1,6 @@
+deployment "dev" {
+  inputs = { name = "dev" }
+}
+deployment "prod" {
+  inputs = { name = "prod" }
+}

@@ -1,0 +1,1 @@
+lifecycle "box_server.node" { rollout = 1 }
