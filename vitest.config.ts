@@ -7,7 +7,7 @@ import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.ts";
 import { hasExample, inlinedExamples } from "./scripts/inline-examples.ts";
 import { constantBindings } from "./tests/support/constant-bindings.js";
 import { FileTimes, LongestFirst } from "./tests/support/file-times.js";
-import { leftOutFiles, runsLongTests, runsReleaseTests } from "./tests/support/long-tests.js";
+import { leftOutFiles, runsLongTests } from "./tests/support/long-tests.js";
 import { SkipReasons } from "./tests/support/skip-reasons.js";
 
 // Each Node that a test starts would first parse these certificates, which takes longer than most commands. Only npm needs them.
@@ -61,7 +61,11 @@ const sharedWorkers = { isolate: false, setupFiles: ["tests/measure-file.ts", "t
 const long = { name: "long", description: "Runs where CI is set, or when its file is named.", skip: !runsLongTests };
 
 /** For a test that adds little to the others, such as a further seed of an oracle. No guard may depend on it. */
-const release = { name: "release", description: "Runs where LANDFORM_RELEASE_TESTS is set.", skip: !runsReleaseTests };
+const release = {
+  name: "release",
+  description: "Like long, but .ci/run needs --release to run it.",
+  skip: !runsLongTests,
+};
 
 const project = (name: string, options: object) => ({
   plugins: [constantBindings, uncached(browserScripts, hasBrowserScript), uncached(inlinedExamples, hasExample)],

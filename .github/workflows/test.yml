@@ -14,7 +14,13 @@ concurrency:
 
 jobs:
   suite:
-    name: All tests
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: Tests, command: .ci/run }
+          - { name: Tests for a release, command: .ci/run --release }
     runs-on: ubuntu-24.04
     # As root, the tests can install their servers and run the server's jobs as other users.
     container:
@@ -35,7 +41,7 @@ jobs:
           micromamba create -y -q -p /opt/reference -c conda-forge moto flask flask-cors
           ln -s /opt/reference/bin/moto_server /usr/local/bin/
           git config --global --add safe.directory '*'
-      - run: .ci/run
+      - run: ${{ matrix.command }}
 
   main-job:
     name: Quickstart on ${{ matrix.os }} with Node ${{ matrix.node }}

@@ -7,11 +7,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 
 const namesFiles = parseCLI(["vitest", ...process.argv.slice(2)]).filter.length > 0;
 
-/** Tests with the tag "release" run only on request. */
-export const runsReleaseTests = Boolean(process.env.LANDFORM_RELEASE_TESTS);
-
-/** Tests with the tag "long" run where `CI` is set, and when the command line names files or folders. */
-export const runsLongTests = Boolean(process.env.CI) || namesFiles || runsReleaseTests;
+/** Tests with the tag "long" or "release" run where `CI` is set, and when the command line names files or folders. */
+export const runsLongTests = Boolean(process.env.CI) || namesFiles;
 
 /** The files that a run leaves out. Vitest would import each of them only to skip its tests. */
 export const leftOutFiles: readonly string[] = runsLongTests
@@ -27,5 +24,5 @@ function testFilesIn(folder: string): readonly string[] {
 }
 
 function isLong(file: string): boolean {
-  return readFileSync(path.join(root, file), "utf8").includes("// @module-tag long");
+  return /^\/\/ @module-tag (?:long|release)$/m.test(readFileSync(path.join(root, file), "utf8"));
 }

@@ -1,5 +1,5 @@
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
-import { leftOutFiles, runsLongTests, runsReleaseTests } from "./long-tests.js";
+import { leftOutFiles, runsLongTests } from "./long-tests.js";
 
 /** Vitest only counts the skipped tests. This prints their number for each reason, after its summary. */
 export class SkipReasons implements Reporter {
@@ -15,14 +15,17 @@ export class SkipReasons implements Reporter {
     const skipped = modules.flatMap((module) => [...module.children.allTests("skipped")]);
     if (skipped.length > 0) this.#vitest.logger.log(describeSkips(skipped.map(reasonOf)));
     if (leftOutFiles.length > 0)
-      this.#vitest.logger.log(`${leftOutFiles.length} files with the tag "long" were not loaded. CI=1 runs them.`);
+      this.#vitest.logger.log(
+        `${leftOutFiles.length} files with the tag "long" or "release" were not loaded. CI=1 runs them.`,
+      );
   }
 }
 
 function reasonOf(test: TestCase): string {
   const result = test.result();
   if (result.state === "skipped" && result.note) return result.note;
-  if (!runsReleaseTests && test.tags.includes("release")) return 'has the tag "release"; .ci/run --release runs it';
+  const leavesOutRelease = !runsLongTests || test.project.config.tagsFilter?.includes("!release");
+  if (leavesOutRelease && test.tags.includes("release")) return 'has the tag "release"; .ci/run --release runs it';
   if (!runsLongTests && test.tags.includes("long")) return 'has the tag "long"; CI=1 runs it';
   return reasonInTitle(test.fullName);
 }

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 // The first set of `tests/bench/random-states.mjs` under quotas, in virtual time.
 import { expect, it } from "vitest";
 import { measureState, seedSets } from "../../bench/random-states/measure-state.mjs";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { benchmarks } from "./benchmarks.js";
 import { runBenchmarks } from "./run-benchmarks.js";
 

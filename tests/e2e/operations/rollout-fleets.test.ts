@@ -42,9 +42,13 @@ async function runOracle(...args) {
   return stdout + stderr;
 }
 
+it.skipIf(!haveTerraform)("keeps a few seeded fleets up, and repairs them (needs terraform)", async () => {
+  expect(await runOracle("19", "21-24")).toMatch(/^5 fleets: .*, 0 fail\.$/m);
+});
+
 it.skipIf(!haveTerraform)(
-  "keeps seeded fleets up through mishaps and failures, and repairs them (needs terraform)",
-  { timeout: 600_000 },
+  "keeps seeded fleets up through every mishap and failure, and repairs them (needs terraform)",
+  { timeout: 600_000, tags: ["release"] },
   async () => {
     let output = "";
     for (const args of runs) {

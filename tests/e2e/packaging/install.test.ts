@@ -238,7 +238,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
   expect(run(command, "-chdir=infra", "state", "list")).toEqual(listed);
 }
 
-it("installs from a Git URL, with -g", { timeout: 900_000 }, () => {
+it("installs from a Git URL, with -g", { timeout: 900_000, tags: ["release"] }, () => {
   const other = install(gitUrl(), true);
   const named = (files: string[]) => files.filter((file) => !chunks.test(file));
   expect(named(other.files)).toEqual(named(installed.files));
@@ -333,7 +333,7 @@ describe("the installed package", () => {
 
 const silent = { status: 0, stdout: "", stderr: "" };
 
-describe("the installed package at work", () => {
+describe("the installed package at work", { tags: ["release"] }, () => {
   const node = process.execPath;
   const runProgram = (source: string) =>
     runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");

@@ -47,13 +47,15 @@ describe.skipIf(node === "")("on an old Node (needs LANDFORM_OLD_NODE)", () => {
     expect([code, stdout.split(" No release")[0]]).toEqual([1, `::error::landform ${needs()}`]);
   });
 
-  it.each(libraryEntries(repository))("an import of the library's %s throws", async (name) => {
+  it.each(libraryEntries(repository))("an import of the library's %s throws", { tags: ["release"] }, async (name) => {
     const entry = JSON.stringify(path.join(repository, "dist", "lib", `${name}.js`));
     const script = `import(${entry}).catch((error) => { console.error(error.message); process.exitCode = 1; })`;
     expect(await sandbox().run(["-e", script], { program: node })).toEqual(refusal("landform"));
   });
 
-  it("a packed provider stops, although it uses new syntax and imports a new function", async () => {
+  it("a packed provider stops, although it uses new syntax and imports a new function", {
+    tags: ["release"],
+  }, async () => {
     const box = sandbox({
       "package.json": '{ "type": "module", "landform": { "providers": { "example.com/acme/notes": "./notes.js" } } }',
       "notes.js": `

@@ -47,7 +47,7 @@ it.skipIf(!isOnPath("actionlint"))("has valid workflows (needs actionlint)", () 
 
 const canRelease = isOnPath("unzip") && executableNode().problem === undefined;
 
-describe.skipIf(!canRelease)("a release (needs unzip, and Node 26 or an npm registry)", () => {
+describe.skipIf(!canRelease)("a release (needs unzip, and Node 26 or an npm registry)", { tags: ["release"] }, () => {
   const archive = systemFileName("zip");
   let scratch = "";
   const read = (name: string) => readFileSync(path.join(scratch, "release", name));

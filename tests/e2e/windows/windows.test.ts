@@ -1,3 +1,4 @@
+// @module-tag release
 import { createHash } from "node:crypto";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -43,9 +44,7 @@ describe("on Windows", () => {
     expect(JSON.parse(box.read("terraform.tfstate.backup")).resources).not.toEqual([]);
     expect(readdirSync(box.path).filter((name) => /lock\.info|journal|staged|tmp|NUL/.test(name))).toEqual([]);
   });
-});
 
-describe("on Windows", { tags: ["long"] }, () => {
   it("computes path functions as Go does there", ({ skip }) => {
     skip(withoutGo !== undefined, withoutGo);
     const starts = [

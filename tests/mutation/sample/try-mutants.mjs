@@ -5,7 +5,7 @@ import { createVitest } from "vitest/node";
 import { root } from "../areas.mjs";
 
 const packageOf = (file) => path.relative(root, path.resolve(root, file)).split(path.sep).slice(0, 3).join("/");
-const isLong = (file) => readFileSync(file, "utf8").includes("// @module-tag long");
+const isLong = (file) => /^\/\/ @module-tag (?:long|release)$/m.test(readFileSync(file, "utf8"));
 
 /** Runs the tests once without a mutant, and returns `{ file, tests, reached }` for each file. */
 async function findReach(vitest, folders) {

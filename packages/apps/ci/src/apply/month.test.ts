@@ -489,7 +489,7 @@ describe("a month of pull requests", { timeout: 7_200_000 }, () => {
     }
   };
   it("applies nothing unreviewed and refuses nothing without need", () => check(inMemory, { pulls: 6, destroy: 2 }));
-  it.skipIf(!haveGitea)("does the same on Gitea (needs gitea on the PATH)", () =>
+  it.skipIf(!haveGitea)("does the same on Gitea (needs gitea on the PATH)", { tags: ["release"] }, () =>
     check(onGitea, { pulls: 4, destroy: 1, styles: ["squash", "merge", "rebase", "merge"] }),
   );
 });
