@@ -62,8 +62,8 @@ describe("a snapshot that carries the journal announces", () => {
   const planned = creates("abcdefghijk");
 
   it.each([
-    ["a few calls", {}, "bcde"],
-    ["more calls with more parallelism", { parallelism: 2 }, "bcdefghi"],
+    ["a few calls", { settings: { snapshotIntervalMs: 2001 } }, "bcde"],
+    ["more calls with more parallelism", { settings: { snapshotIntervalMs: 2001 }, parallelism: 2 }, "bcdefghi"],
     ["a few calls if snapshots are ten seconds apart", { settings: { snapshotIntervalMs: 10_000 } }, "bcde"],
     ["all calls if snapshots are rarer", { settings: { snapshotIntervalMs: 10_001 } }, "bcdefghijk"],
   ])("%s, which then start without another", async (_, options, next) => {
@@ -71,6 +71,19 @@ describe("a snapshot that carries the journal announces", () => {
     expect(await play("create a")).toEqual({ running: "create a", next: creates(next) });
     await play("create b");
     expect([serial(), journal.halted.aborted]).toEqual([4, false]);
+  });
+
+  it("by default, three creates for each call that has ended since the last one", async () => {
+    const { play, serial } = await startApply({ ...inSnapshots, planned, parallelism: 2 });
+    expect(await play("create a")).toEqual({ running: "create a" });
+    expect(await play("end a, create b")).toEqual({ running: "create b", next: creates("cde") });
+    await play("create c");
+    expect(serial()).toBe(5);
+  });
+
+  it("updates and deletions, although no call has ended", async () => {
+    const { play } = await startApply({ ...inSnapshots, planned: "create a, create b, update c, delete d" });
+    expect(await play("create a")).toEqual({ running: "create a", next: "update c, delete d" });
   });
 
   it("nothing before the first call", async () => {
@@ -89,20 +102,32 @@ describe("a snapshot that carries the journal announces", () => {
 
   it("no create once the apply only waits for slow calls, without a change that calls for a snapshot", async () => {
     const { play, left, serial } = await startApply({ ...inSnapshots, planned });
-    await play("create a");
+    expect(await play("create a, end a, create b")).toEqual({ running: "create b", next: creates("cde") });
     await pass(5000);
-    expect(left()).toEqual({ running: "create a" });
+    expect(left()).toEqual({ running: "create b" });
     await pass(30_000);
-    expect(serial()).toBe(5);
-    expect(await play("create b")).toEqual({ running: "create a, create b", next: creates("cdef") });
+    expect(serial()).toBe(6);
+    expect(await play("end b, create c")).toEqual({ running: "create c", next: creates("def") });
+  });
+
+  it.each([
+    ["succeeds", undefined, false],
+    ["fails", [outage], true],
+  ])("a call that starts during its write, which %s", async (_, writeErrors, isHalted) => {
+    const apply = await startApply({ ...inSnapshots, planned, isLocked: false });
+    await apply.play("create a, end a");
+    Object.assign(apply.faults, { writeDelayMs: 500, writeErrors });
+    await pass(2100);
+    await apply.play("create b");
+    expect([apply.serial(), apply.journal.halted.aborted]).toEqual([isHalted ? 4 : 5, isHalted]);
   });
 
   it("nothing that may start after a write has failed", async () => {
     const { play, snapshot, faults, journal } = await startApply({ ...inSnapshots, planned, isLocked: false });
-    await play("create a");
+    await play("create a, end a, create b, end b");
     faults.writeErrors = [outage];
     await snapshot();
-    await play("create b");
+    await play("create c");
     expect(journal.haltCause).toEqual([outage]);
   });
 });
@@ -205,11 +230,11 @@ describe("where requests are scarce", () => {
     { suspendedMs: 50_000, snapshots: 0 },
     { suspendedMs: 61_000, snapshots: 1 },
   ])("lets a change wait for $snapshots snapshots after a suspension of $suspendedMs ms", async (row) => {
-    const { play, serial } = await startApply({ store, planned: creates("ab") });
+    const { play, serial } = await startApply({ store, planned: "create a, update b" });
     await play("create a");
     const before = serial();
     vi.setSystemTime(Date.now() + row.suspendedMs);
-    await play("create b");
+    await play("update b");
     expect(serial() - before).toBe(row.snapshots);
   });
 });

@@ -54,6 +54,8 @@ export interface RunJournalOptions extends Pick<BatchSource, "triedDeletion"> {
 
 /** With rarer snapshots, operations must not wait for one. */
 const frequentIntervalMs = 10_000;
+/** Whoever sets a longer interval wants fewer requests, and announcing fewer creates would cause more. */
+const pacedIntervalMs = 2000;
 /** When no operation has started for this long, snapshots announce none, and one withdraws the creates announced so far. */
 const idleAfterMs = 4000;
 /** Somebody may force the lock open while the process is suspended. Only a new snapshot shows that on every backend. */
@@ -201,6 +203,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const record = { kind: "end", address, deposedKey } as const;
     if (!this.#running.delete(journaledName(record))) return;
     this.#record(record);
+    this.#announcements?.end();
     if (this.reliesOnSnapshots) this.#options.snapshots.checkpoint();
   }
 
@@ -302,8 +305,9 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const isAnnounced = this.#announcementsOfPlan().start(operation);
     if (this.#carrier === "batches" && (isInBatch || (await this.#flush()))) return [];
     if (!this.#options.snapshots.isAllowed) return [];
+    const isNamed = await isAnnounced;
     const isRecent = this.#isRare() || Date.now() - this.#storedAt <= snapshotLifeMs;
-    const diagnostics = isAnnounced && isRecent ? [] : await this.#options.snapshots.writeSoon();
+    const diagnostics = isNamed && isRecent ? [] : await this.#options.snapshots.writeSoon();
     if (diagnostics === undefined) this.#end();
     return diagnostics ?? [];
   }
@@ -334,7 +338,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   }
 
   #announce() {
-    return this.#announcementsOfPlan().announce(this.#isRare() ? "all" : this.#isIdle ? "none" : "some");
+    const announcements = this.#announcementsOfPlan();
+    if (this.#isRare()) return announcements.announce("all");
+    if (this.#isIdle) return announcements.announce("none");
+    return announcements.announce(this.#options.snapshots.journalIntervalMs > pacedIntervalMs ? "some" : "paced");
   }
 
   #isRare(): boolean {
