@@ -14,12 +14,15 @@ import { havePostgres } from "../../support/servers/postgres.mjs";
 
 const mirror = process.env.LANDFORM_TEST_MIRROR;
 
+// Without the provisioner, the creates are safe to repeat.
+const provisioner = 'provisioner "local-exec" { command = "true" }';
 const main = `resource "terraform_data" "network" {}
 resource "time_sleep" "database" {
   count           = 2
   create_duration = "10m"
   triggers        = {}
   depends_on      = [terraform_data.network]
+  ${provisioner}
 }`;
 
 const encryption = `terraform {
@@ -109,8 +112,19 @@ describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () =
     const refused = await box.run(["apply", "-no-color", "saved"], { env: server.env });
     expect([refused.code, refused.stderr]).toEqual([1, expect.stringContaining("An apply was interrupted")]);
     const run = await server.startRun(workspace, files, { "auto-apply": true });
-    expect(await server.settled(run)).toMatchObject({ status: "planned" });
+    const advice = expect.stringContaining("their provisioners or actions may have run");
+    expect(await server.settled(run)).toMatchObject({ status: "planned", "hold-reason": advice });
     await server.api("POST", `/runs/${run}/actions/apply`);
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(await page()).not.toContain("It may have created");
+  });
+
+  it("does not hold a run for objects that cannot exist twice", async () => {
+    const { workspace, page } = await interrupted("terraform");
+    expect(await page()).not.toContain("Import the objects");
+    const run = await server.startRun(workspace, main.replace("10m", "0s").replace(provisioner, ""), {
+      "auto-apply": true,
+    });
     expect(await server.settled(run)).toMatchObject({ status: "applied" });
     expect(await page()).not.toContain("It may have created");
   });

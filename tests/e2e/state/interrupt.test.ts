@@ -5,6 +5,7 @@ import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startHttpStateServer } from "../../support/http-state-server.js";
 import { type Sandbox, sandbox } from "../../support/sandbox.js";
+import { slowProvider } from "../../support/slow-provider.js";
 
 const slow = `resource "terraform_data" "first" {}
 resource "time_sleep" "wait" {
@@ -47,6 +48,7 @@ describe("interrupts", () => {
     expect(result.code).toBe(1);
     expect(result.stdout).toContain("Interrupt received.");
     expect(result.stdout).not.toContain("terraform_data.after: Creating");
+    expect(result.stderr).not.toContain("import");
     expect((await box.run(["state", "list"])).stdout).toBe("terraform_data.first\n");
     expect(existsSync(path.join(box.directory, ".terraform.tfstate.lock.info"))).toBe(false);
   });
@@ -59,28 +61,29 @@ describe("interrupts", () => {
     const server = await startHttpStateServer();
     onTestFinished(() => server.close());
     const backend = state === "local" ? 'backend "local" {}' : `backend "http" { address = "${server.url}/s" }`;
-    const files = { "main.tf": `${slow}terraform {\n${backend}\n}\n` };
+    const files = { ...slowProvider(), "main.tf": `resource "slow_server" "wait" {}\nterraform {\n${backend}\n}\n` };
     const box = sandbox(files);
     await box.run(["init"]);
     const applied = await box.run(["apply", ...all, "-auto-approve", "-no-color"], {
-      onStart: (child) => untilSleeping(child, () => child.kill(signal)),
+      onStart: (child) => onOutput(child, "wait: Creating...", () => child.kill(signal)),
     });
-    expect(applied.stdout + applied.stderr).toContain("A new object for time_sleep.wait may have been created");
+    expect(applied.stdout + applied.stderr).toContain("A new object for slow_server.wait may have been created");
     // A remote state brings the list to another machine.
     const next = state === "local" ? box : sandbox(files);
     if (next !== box) await next.run(["init"]);
     const planned = await next.run(["plan", ...all, "-no-color"]);
     expect(planned.code).toBe(0);
-    expect(planned.stdout + planned.stderr).toMatch(/may have been created.*\n.*- time_sleep.wait \(create\)/);
+    expect(planned.stdout + planned.stderr).toMatch(/may have been created.*\n.*- slow_server.wait \(create\)/);
   });
 
   describe("during several creates", () => {
-    const sleeps = 'resource "time_sleep" "wait" {\n  count = 2\n  create_duration = "60s"\n}\n';
+    const servers = 'resource "slow_server" "wait" {\n  count = 2\n}\n';
     const listOf = (...names: string[]) =>
       `These objects may have been created, but are not in the state:\n${names.map((name) => `  - ${name}\n`).join("")}\nLook for them`;
 
     async function interrupted(files: Record<string, string>, all: string[], view: string, creates: number) {
-      const box = sandbox(files);
+      const providers = Object.keys(files).map((file) => slowProvider(path.dirname(file)));
+      const box = sandbox(Object.assign({}, ...providers, files));
       await box.run(["init", ...all]);
       return box.run(["apply", ...all, "-auto-approve", view], {
         onStart(child) {
@@ -96,20 +99,20 @@ describe("interrupts", () => {
     }
 
     it("one lists the objects once, after an error for each", async () => {
-      const { stderr } = await interrupted({ "main.tf": sleeps }, [], "-no-color", 2);
-      expect(stderr.match(/with time_sleep|may have been/g)).toEqual([
-        "with time_sleep",
-        "with time_sleep",
+      const { stderr } = await interrupted({ "main.tf": servers }, [], "-no-color", 2);
+      expect(stderr.match(/with slow_server|may have been/g)).toEqual([
+        "with slow_server",
+        "with slow_server",
         "may have been",
       ]);
-      expect(stderr).toContain(listOf("time_sleep.wait[0]", "time_sleep.wait[1]"));
+      expect(stderr).toContain(listOf("slow_server.wait[0]", "slow_server.wait[1]"));
     });
 
     it("one list has the objects of all roots, even if their errors are the same", async () => {
-      const root = `${sleeps}terraform {\n  backend "local" {}\n}\n`;
+      const root = `${servers}terraform {\n  backend "local" {}\n}\n`;
       const { stderr } = await interrupted({ "a/main.tf": root, "b/main.tf": root }, ["-all"], "-no-color", 4);
       expect(stderr.match(/may have been/g)).toHaveLength(1);
-      const names = ["a", "b"].flatMap((name) => [0, 1].map((key) => `[${name}] time_sleep.wait[${key}]`));
+      const names = ["a", "b"].flatMap((name) => [0, 1].map((key) => `[${name}] slow_server.wait[${key}]`));
       expect(stderr).toContain(listOf(...names));
     });
 
@@ -120,17 +123,17 @@ describe("interrupts", () => {
           backend = "local"
           config  = { path = "../a/terraform.tfstate" }
         }
-        ${sleeps.replace("count = 2", "for_each = toset([data.terraform_remote_state.a.outputs.key])")}`,
+        ${servers.replace("count = 2", "for_each = toset([data.terraform_remote_state.a.outputs.key])")}`,
       };
       const { stderr } = await interrupted(files, ["-all"], "-no-color", 1);
       expect(stderr.match(/A new object for .*?\]/g)).toEqual([
-        'A new object for time_sleep.wait["(sensitive value 1)"]',
+        'A new object for slow_server.wait["(sensitive value 1)"]',
       ]);
       expect(stderr).not.toContain("hunter2");
     });
 
     it("programs get each error, and the list as a log line", async () => {
-      const { stdout } = await interrupted({ "main.tf": sleeps }, [], "-json", 2);
+      const { stdout } = await interrupted({ "main.tf": servers }, [], "-json", 2);
       const events = stdout
         .trim()
         .split("\n")
@@ -138,7 +141,7 @@ describe("interrupts", () => {
       expect(events.filter(({ type }) => type === "apply_errored")).toHaveLength(2);
       expect(events.filter(({ diagnostic }) => diagnostic?.address)).toHaveLength(2);
       expect(events.filter((event) => event["@message"].includes("may have been"))).toMatchObject([
-        { type: "log", "@message": expect.stringContaining(listOf("time_sleep.wait[0]", "time_sleep.wait[1]")) },
+        { type: "log", "@message": expect.stringContaining(listOf("slow_server.wait[0]", "slow_server.wait[1]")) },
       ]);
     });
   });

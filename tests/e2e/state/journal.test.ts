@@ -3,6 +3,7 @@ import { readdirSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type Sandbox, sandbox } from "../../support/sandbox.js";
+import { slowProvider } from "../../support/slow-provider.js";
 
 const kills = `
 resource "terraform_data" "a" {
@@ -27,7 +28,7 @@ async function killedAfter(box: Sandbox, milliseconds: number): Promise<void> {
 
 const sleeper = `resource "time_sleep" "s" {\n  create_duration = "60s"\n}\n`;
 
-/** Apply `sleeper`, and kill the process while the provider is creating it. */
+/** Apply, and kill the process during the first create. */
 async function killedWhileCreating(box: Sandbox, argument = "-auto-approve"): Promise<void> {
   await box.run(["apply", "-no-color", argument], {
     onStart: (child) => {
@@ -85,22 +86,39 @@ describe("a run that is killed", () => {
     expect([box.read("terraform.tfstate").includes('"name": "b"'), journals(box)]).toEqual([true, []]);
   });
 
-  it("tells of objects that may have been created, until they are there", async () => {
-    const box = sandbox({ "main.tf": sleeper });
-    await box.run(["init"]);
+  it("tells of objects that may have been created, and refuses them until they are discarded", async () => {
+    const box = sandbox({ ...slowProvider(), "main.tf": 'resource "slow_server" "s" {}' });
     await killedWhileCreating(box);
     for (let run = 0; run < 2; run++) {
       const { code, stdout } = await box.run(["plan", "-no-color"]);
       expect(code).toBe(0);
       expect(stdout.replaceAll(/^│ /gm, "")).toContain(
-        "These objects may have been created, but are not in the state:\n  - time_sleep.s (create)",
+        "These objects may have been created, but are not in the state:\n  - slow_server.s (create)",
       );
     }
-    box.write({ "main.tf": sleeper.replace("60s", "0s") });
-    expect((await box.run(["apply", "-auto-approve", "-no-color"])).stderr).toContain("Objects may already exist");
-    expect((await box.run(["state", "recover", "-discard", "time_sleep.s"])).code).toBe(0);
-    expect((await box.run(["apply", "-auto-approve", "-no-color"])).code).toBe(0);
+    const { stderr } = await box.run(["apply", "-auto-approve", "-no-color"]);
+    expect(stderr).toMatch(/Objects may already exist.*import 'slow_server\.s' ID/s);
+    expect((await box.run(["state", "recover", "-discard", "slow_server.s"])).code).toBe(0);
     expect((await box.run(["plan", "-no-color"])).stdout).not.toContain("interrupted");
+  });
+
+  it("does not stop the next apply for an object that cannot exist twice", async () => {
+    const box = sandbox({ "main.tf": sleeper });
+    await box.run(["init"]);
+    await killedWhileCreating(box);
+    box.write({ "main.tf": sleeper.replace("60s", "0s") });
+    const { code, stdout } = await box.run(["apply", "-auto-approve", "-no-color"]);
+    expect([code, stdout.includes("import")]).toEqual([0, false]);
+    expect((await box.run(["plan", "-no-color"])).stdout).not.toContain("interrupted");
+  });
+
+  it("loses nothing that it has finished to a bare state recover -discard", async () => {
+    const box = sandbox({ "main.tf": kills });
+    await box.run(["apply", "-auto-approve"]);
+    const { stdout } = await box.run(["state", "recover", "-discard"]);
+    expect(stdout).toContain("Added the finished change of terraform_data.b to the state\n");
+    expect((await box.run(["state", "list"])).stdout).toBe("terraform_data.a\nterraform_data.b\n");
+    expect(journals(box)).toEqual([]);
   });
 
   it.each([

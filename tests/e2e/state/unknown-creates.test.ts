@@ -5,7 +5,9 @@ import { cleanEnvironment } from "../../support/sandbox.js";
 
 const apply = ["apply", "-auto-approve", "-no-color"];
 const refusal = "Objects may already exist";
-const block = (name: string, body = "") => `resource "terraform_data" "${name}" {\n${body}\n}\n`;
+const plain = (name: string, body = "") => `resource "terraform_data" "${name}" {\n${body}\n}\n`;
+/** The provisioner may have run, so the create is not safe to repeat. */
+const block = (name: string, body = "") => plain(name, `${body}\nprovisioner "local-exec" { command = "exit 0" }`);
 const state = (objects: object) => JSON.stringify({ version: 4, serial: 1, lineage: "l", resources: [], ...objects });
 const unknown = (...names: string[]) => ({
   landform_records: {
@@ -32,13 +34,26 @@ describe("a create that was under way in a killed run", () => {
     const { box, recorded } = afterKill();
     const refused = await box.run(apply);
     expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining(refusal) });
-    expect(refused.stderr).toMatch(/^ {2}\w+ import 'terraform_data\.a' ID$/m);
+    expect(refused.stdout + refused.stderr).not.toContain("import");
     expect(refused.stderr).toMatch(/^ {2}landform state recover -discard 'terraform_data\.b'$/m);
     expect((await box.run([...apply, "-target=terraform_data.c"])).code).toBe(0);
     expect((await box.run(["state", "recover", "-discard", "terraform_data.b"])).code).toBe(0);
     expect([recorded(), (await box.run(apply)).code]).toEqual([["terraform_data.a"], 1]);
     await box.run(["import", "terraform_data.a", "i-1"]);
     expect([recorded(), (await box.run(apply)).code]).toEqual([[], 0]);
+  });
+
+  it("is repeated if its object cannot exist twice", async () => {
+    const { box, recorded } = afterKill({ "main.tf": plain("a") + plain("b") });
+    expect((await box.run(["state", "recover"])).stdout).not.toContain("import");
+    const { code, stdout } = await box.run(apply);
+    expect([code, stdout.includes("import"), recorded()]).toEqual([0, false, []]);
+  });
+
+  it.each(["*", "terraform_data.*"])("is discarded by the pattern %s", async (pattern) => {
+    const { box, recorded } = afterKill();
+    const { stdout } = await box.run(["state", "recover", "-discard", pattern]);
+    expect([stdout.match(/^Discarded/gm).length, recorded()]).toEqual([2, []]);
   });
 
   it("is refused in a saved plan, and outlives a destroy, a refresh, and a pull and push", async () => {
@@ -57,7 +72,6 @@ describe("a create that was under way in a killed run", () => {
   ])("is refused under the address that %s gives it", async (_, code, address) => {
     const { box, recorded } = afterKill({ "main.tf": code });
     const { stderr } = await box.run(apply);
-    expect(stderr).toContain(`import '${address}' ID`);
     expect(stderr).toContain("-discard 'terraform_data.a'");
     await box.run(["import", address, "i-1"]);
     expect([(await box.run(apply)).code, recorded()]).toEqual([0, ["terraform_data.b"]]);
@@ -72,7 +86,7 @@ describe("a create that was under way in a killed run", () => {
     const { box, recorded } = afterKill();
     const project = await open({ directory: box.directory, env: cleanEnvironment() });
     await expect(project.apply(await project.plan())).rejects.toThrow(refusal);
-    expect(await project.state.discardAt("terraform_data.a")).toEqual(["terraform_data.a"]);
+    expect(await project.state.discardAt("*.a")).toEqual(["terraform_data.a"]);
     const plan = await project.plan();
     await expect(project.apply(plan)).rejects.toThrow(refusal);
     expect(recorded()).toEqual(["terraform_data.b"]);
@@ -106,7 +120,7 @@ describe("a create that was under way in a killed run", () => {
     });
     const { stdout } = await box.run(["apply", "-no-color"], { input: "no\n" });
     expect(stdout).toMatch(/may already exist, .*\n +- terraform_data\.a\["\(sensitive value 1\)"\]\n/);
-    expect((await box.run(apply)).stderr).toContain(`import 'terraform_data.a["(sensitive value 1)"]'`);
+    expect((await box.run(apply)).stderr).toContain(`-discard 'terraform_data.a["(sensitive value 1)"]'`);
   });
 
   it("is refused with -all, unless a person approves", async () => {
@@ -120,6 +134,10 @@ describe("a create that was under way in a killed run", () => {
       1,
       expect.stringContaining("landform -root=app state recover -discard"),
     ]);
+    expect(refused.stdout).toMatch(
+      /Work remains in 1 root: app\. .*\n {2}landform -root=app state recover -discard\n$/,
+    );
+    expect(refused.stdout).not.toContain("same command");
     const approved = await box.run(["apply", "-all", "-no-color"], { input: "yes\n" });
     expect([approved.code, approved.stdout]).toEqual([0, expect.stringContaining("- terraform_data.a in app")]);
   });
@@ -164,9 +182,9 @@ describe("a create that was under way in a killed run", () => {
 
   it("is settled address by address in a journal that waits for a decision", async () => {
     const kill = 'input = [terraform_data.a.id]\n provisioner "local-exec" { command = "kill -9 $PPID" }';
-    const box = inProcessSandbox({ "main.tf": block("a") + block("b", kill) });
+    const box = inProcessSandbox({ "main.tf": plain("a") + plain("b", kill) });
     await box.run(apply, { onStart() {} });
-    box.write({ "terraform.tfstate": state({}), "main.tf": block("a") + block("b") });
+    box.write({ "terraform.tfstate": state({}), "main.tf": plain("a") + plain("b") });
     expect((await box.run(apply)).stderr).toContain("state recover -adopt 'terraform_data.a'");
     expect((await box.run(["state", "recover", "-discard", "terraform_data.b"])).code).toBe(0);
     const { stderr } = await box.run(apply);

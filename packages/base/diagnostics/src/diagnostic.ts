@@ -172,6 +172,8 @@ export type DiagnosticExtra =
   | { readonly kind: "drained" }
   /** An earlier run was killed. `unknown` lists its operations whose results are not in the state. */
   | { readonly kind: "interruptedRun"; readonly unknown: readonly UnknownOutcome[] }
+  /** An apply refuses to repeat interrupted creates. `command` is `state recover` for that state. `canAdopt`: a journal has some of the objects. */
+  | { readonly kind: "repeatedCreates"; readonly command: string; readonly canAdopt: boolean }
   /** A finding or a failure of the policy with this name. */
   | { readonly kind: "policy"; readonly policy: string }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */

@@ -62,6 +62,7 @@ export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removalOf, removedBlocks } from "./refactoring/removed-blocks.js";
 export { formatIdentity } from "./resource/format-identity.js";
 export { identityFromArguments } from "./resource/identity-from-arguments.js";
+export { canExistTwice, type RepeatRisk, repeatRiskOf } from "./resource/repeat-risk.js";
 export { findReimports, moveOf } from "./rules/reimported-objects.js";
 export { test } from "./test-runs/test.js";
 export type {

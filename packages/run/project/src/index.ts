@@ -130,6 +130,7 @@ export {
   storedVersion,
 } from "./plan/plan-metadata.js";
 export { planSchemas } from "./plan/plan-schemas.js";
+export { isSafeToRepeat } from "./plan/repeated-creates.js";
 export { checkPlanInputs, ignoredEnvironment, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
 export { shownPlan } from "./plan/shown-plan.js";
 export { programLoader, synthProject, writeProjectTypes, writeSharedTypes } from "./programs/lazy-programs.js";
@@ -209,6 +210,7 @@ export type { StateCopy } from "./state/copy-history.js";
 export { discardAddresses } from "./state/discard-addresses.js";
 export { findLocking } from "./state/find-locking.js";
 export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
+export { describeCreates } from "./state/interrupted-run.js";
 export {
   acceptInKept,
   discardInKept,
@@ -222,6 +224,7 @@ export {
 export type { PendingObject } from "./state/pending-objects.js";
 export { describeObjects } from "./state/pending-objects.js";
 export { declinesRecovery } from "./state/recovery-settings.js";
+export { repeatRiskAt } from "./state/repeat-risk.js";
 export {
   adoptPending,
   discardPending,

@@ -175,6 +175,8 @@ const backendRecord: Row = {
 };
 
 const begun = (name: string) => ({ action: "create", address: `terraform_data.${name}` });
+/** Its provisioner may have run, so an apply does not repeat an interrupted create. */
+const provisionedB = b.replace("{}", '{\nprovisioner "local-exec" { command = "exit 0" }\n}');
 const mayExist = /Objects may already exist/;
 const unreadableJournal = /journal of an interrupted run cannot be read/;
 
@@ -193,7 +195,7 @@ const journal = "terraform.tfstate.journal";
 const journalFile: Row = {
   name: "a journal file",
   place: journal,
-  prepare: having({ "main.tf": a + b, [local]: state(), [journal]: withoutEnd(journalOf("b")) }),
+  prepare: having({ "main.tf": a + provisionedB, [local]: state(), [journal]: withoutEnd(journalOf("b")) }),
   command: apply,
   missing: goesOn(removing(journal), addsOne, "an apply deletes its journal once the state has everything"),
   denied: stops(denying(journal), unreadableJournal),
@@ -209,7 +211,7 @@ const journalInBackend: Row = {
   name: "a journal beside a remote state",
   place: batch,
   async prepare(world) {
-    await having({ "main.tf": s3("app") + a + b, "s3:app": state() }, "init")(world);
+    await having({ "main.tf": s3("app") + a + provisionedB, "s3:app": state() }, "init")(world);
     world.write({ [batch]: batchOf("b") });
   },
   command: apply,

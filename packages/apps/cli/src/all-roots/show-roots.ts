@@ -146,7 +146,23 @@ export function showRootsResult(
   const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
   say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}${live?.timesText() ?? ""}`);
   const remaining = roots.filter((root) => root.status !== "applied" && !root.isIgnored).map(({ name }) => name);
-  if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${advice} to continue.\n`);
+  const errors = failed.flatMap(({ name }) => run.errors.get(name) ?? []);
+  if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${howToContinue(errors, advice)}\n`);
+}
+
+/** `advice` is left out where the same apply would fail again. */
+function howToContinue(errors: readonly Diagnostic[], advice: string): string {
+  const commands = errors.flatMap(({ extra }) => {
+    if (extra?.kind !== "repeatedCreates") return [];
+    return (extra.canAdopt ? ["-adopt", "-discard"] : ["-discard"]).map((option) => `${extra.command} ${option}`);
+  });
+  if (commands.length > 0) {
+    const intro =
+      "Before the next apply, check the objects of the interrupted run, as the errors describe. Then settle their records:";
+    return [intro, ...commands.map(escapeLine)].join("\n  ");
+  }
+  const isIgnoredUpdate = errors.some(({ extra }) => extra?.kind === "ineffective-update");
+  return `${isIgnoredUpdate ? "See the errors for how" : advice} to continue.`;
 }
 
 /** ` in 5s`. Roots that share a line have the longest of their times. */

@@ -86,11 +86,11 @@ async function showUnknownCreates(context: CommandContext, project: Project): Pr
   if (await declinesRecovery(project)) return;
   const { value: session } = await StateSession.open(project, { recovers: false });
   if (session === undefined) return;
-  const creates = await findUnknownCreates(session).finally(() => session.close());
+  const creates = await findUnknownCreates(session, project.root).finally(() => session.close());
   if (creates.length === 0) return;
   const intro =
     "The interrupted apply may have created objects that the state lacks. Look for each before you apply again.";
-  const text = [intro, ...settlingSteps(creates, project.dialect)].join("\n\n");
+  const text = [intro, ...settlingSteps(creates, project)].join("\n\n");
   showMessage(context, { ...prose(text), text: `\n${text}\n` });
 }
 

@@ -1,7 +1,8 @@
-import { formatAbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
+import { type AddressPattern, isPattern, parsePattern } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import {
   adoptPending,
+  describeCreates,
   describeObjects,
   discardAddresses,
   discardPending,
@@ -39,12 +40,13 @@ export const stateRecover: Command = withJsonOption({
     description: [
       "Lists the changes of interrupted runs that are not in the state, and the copies from before edits of the state. Without options it takes no lock and changes nothing.",
       "A plan adds such changes by itself only if the state is the one that their run left. Otherwise an object may have been released since, and you decide.",
+      'An ADDRESS can also be a module, a resource or a pattern, as in "state list".',
     ],
     options: [
       { flag: "-adopt", text: "Add the listed objects to the state: those at the given addresses, or else all." },
       {
         flag: "-discard",
-        text: "Forget what interrupted runs have left, without touching any object. With addresses, forget only the records of those, which also accepts an unconfirmed object as it is. With IDs, delete those copies instead, or with the word copies all of them.",
+        text: "Add the finished changes that a plan would add, and forget all else that interrupted runs have left. No object is touched. With addresses, forget only the records of those, which also accepts an unconfirmed object as it is. With IDs, delete those copies instead, or with the word copies all of them.",
       },
       {
         flag: "-restore=VERSION",
@@ -69,10 +71,10 @@ export const stateRecover: Command = withJsonOption({
       return wrongArguments(context, usage, "Give -restore without -adopt or -discard.");
     if (id === undefined && dryRun) return wrongArguments(context, usage, "-dry-run needs -restore.");
     if (id === undefined && isApproved) return wrongArguments(context, usage, "-auto-approve needs -restore.");
-    const areCopies = discard && parsed.args.every((text) => !text.includes("."));
+    const areCopies = discard && !parsed.args.some(isAddress);
     if (!adopt && !discard && parsed.args.length > 0)
       return wrongArguments(context, usage, "Only -adopt and -discard take addresses.");
-    if (discard && !areCopies && !parsed.args.every((text) => text.includes(".")))
+    if (discard && !areCopies && !parsed.args.every(isAddress))
       return wrongArguments(context, usage, "Give -discard either addresses or the IDs of copies.");
     if (id !== undefined) {
       const use = (session: StateSession, project: Project) =>
@@ -80,14 +82,13 @@ export const stateRecover: Command = withJsonOption({
       return withStateToChange(context, parsed.flags, "state-restore", use, { mayBeAbsent: true });
     }
     const diags = new DiagnosticList();
-    const addresses = (areCopies ? [] : parsed.args).flatMap((text) => parseAbsResourceInstance(text, diags) ?? []);
+    const patterns = (areCopies ? [] : parsed.args).flatMap((text) => parsePattern(text, diags) ?? []);
     if (report(context, diags.items)) return 1;
-    const names = addresses.length === 0 ? undefined : addresses.map((address) => formatAbsResourceInstance(address));
     const use = async (session: StateSession, project: Project) => {
-      if (adopt) return adoptObjects(context, session, names);
+      if (adopt) return adoptObjects(context, session, project, patterns);
       if (!discard) return showAll(context, session, project);
       if (parsed.args.length === 0) return discardAll(context, session);
-      if (names !== undefined) return discardSome(context, session, names);
+      if (patterns.length > 0) return discardSome(context, session, patterns);
       return deleteCopies(context, session, parsed.args.includes("copies") ? undefined : parsed.args);
     };
     const { "ignore-remote-version": _, ...reading } = parsed.flags;
@@ -95,6 +96,11 @@ export const stateRecover: Command = withJsonOption({
     return withStateToChange(context, access, "state-resolve", use, { mayBeAbsent: true });
   },
 });
+
+/** The ID of a copy has neither a dot nor a star. */
+function isAddress(text: string): boolean {
+  return text.includes(".") || isPattern(text);
+}
 
 async function showAll(context: CommandContext, session: StateSession, project: Project): Promise<number> {
   if (session.manager.damage !== undefined) {
@@ -104,7 +110,7 @@ async function showAll(context: CommandContext, session: StateSession, project: 
     return 0;
   }
   const pending = await findPending(session);
-  const code = show(context, session, pending);
+  const code = show(context, session, project, pending);
   await showCopies(context, session, isDenied(pending.diagnostics));
   return code;
 }
@@ -116,6 +122,7 @@ function isDenied(diagnostics: readonly Diagnostic[]): boolean {
 function show(
   context: CommandContext,
   session: StateSession,
+  project: Project,
   { value, diagnostics }: WithDiagnostics<PendingRecovery | undefined>,
 ): number {
   if (report(context, diagnostics) || value === undefined) return 1;
@@ -128,10 +135,10 @@ function show(
     ...(objects.length === 0
       ? []
       : ["The state may have changed since a run was interrupted.", ...describeObjects(objects)]),
-    ...listed("These objects may have been created. Look for them, then import or delete them:", unknownOf(value)),
+    ...describeCreates(unknown, project.root),
   ];
   const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets this list, and -discard ADDRESS one object.`;
+  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets what no plan would add, and -discard ADDRESS only the objects that match.`;
   const isComplete = !isDenied(diagnostics);
   const none = isComplete ? nothing : "The state itself and this machine record no interrupted run.";
   const unconfirmed = [...unconfirmedObjects(session.manager.state).keys()];
@@ -153,17 +160,26 @@ function show(
   return 0;
 }
 
-async function adoptObjects(context: CommandContext, session: StateSession, names: readonly string[] | undefined) {
-  const { value, diagnostics } = await adoptPending(session, names);
+async function adoptObjects(
+  context: CommandContext,
+  session: StateSession,
+  project: Project,
+  patterns: readonly AddressPattern[],
+) {
+  const { value, diagnostics } = await adoptPending(session, patterns.length === 0 ? undefined : patterns);
   if (report(context, diagnostics) || value === undefined) return 1;
   for (const address of value) showMessage(context, sentence(`Adopted ${address}`));
-  return show(context, session, await findPending(session));
+  return show(context, session, project, await findPending(session));
 }
 
-async function discardSome(context: CommandContext, session: StateSession, names: readonly string[]): Promise<number> {
-  const { value, diagnostics } = await discardAddresses(session, names);
+async function discardSome(
+  context: CommandContext,
+  session: StateSession,
+  patterns: readonly AddressPattern[],
+): Promise<number> {
+  const { value, diagnostics } = await discardAddresses(session, patterns);
   if (report(context, diagnostics) || value === undefined) return 1;
-  for (const address of value) showMessage(context, sentence(`Discarded the record of ${address}`));
+  showDiscarded(context, value.recovered, value.addresses);
   return 0;
 }
 
@@ -173,17 +189,20 @@ async function discardAll(context: CommandContext, session: StateSession): Promi
   const objects = value.objects.map(({ address, id }) =>
     id === undefined ? address : `${address} (id ${JSON.stringify(id)})`,
   );
-  const names = [...value.recoverable, ...objects, ...unknownOf(value)];
-  for (const name of names) showMessage(context, sentence(`Discarded the record of ${name}`));
-  if (names.length === 0) showMessage(context, sentence(nothing));
+  const unknown = value.unknown.map(({ address, action }) => `${address} (${action})`);
+  showDiscarded(context, value.recoverable, [...objects, ...unknown]);
   return 0;
 }
 
-const nothing = "Nothing is pending.";
-
-function unknownOf({ unknown }: PendingRecovery): readonly string[] {
-  return unknown.map(({ address, action }) => `${address} (${action})`);
+function showDiscarded(context: CommandContext, recovered: readonly string[], discarded: readonly string[]): void {
+  const lines = [
+    ...recovered.map((address) => `Added the finished change of ${address} to the state`),
+    ...discarded.map((name) => `Discarded the record of ${name}`),
+  ];
+  for (const line of lines.length === 0 ? [nothing] : lines) showMessage(context, sentence(line));
 }
+
+const nothing = "Nothing is pending.";
 
 function listed(heading: string, items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : [[heading, ...items.map((item) => `  - ${item}`)].join("\n")];

@@ -1,5 +1,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
+import { defineProvider, defineResource } from "@landform/provider-sdk";
 import { expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
 import { listen } from "../../../../../tests/support/servers/loopback.mjs";
@@ -76,16 +78,18 @@ it("says where an aborted apply stands", async () => {
 it("an abort lists once the objects that may exist, with their roots", async () => {
   for (const root of ["a", "b"]) {
     mkdirSync(`roots/${root}`, { recursive: true });
-    const sleep = 'resource "time_sleep" "s" { create_duration = "60s" }';
-    writeFileSync(`roots/${root}/main.tf`, `terraform {\n backend "local" {}\n}\n${sleep}`);
+    writeFileSync(`roots/${root}/main.tf`, `terraform {\n backend "local" {}\n}\nresource "slow_server" "s" {}`);
   }
   const controller = new AbortController();
   let started = 0;
   const onEvent = ({ kind }) => {
     if (kind === "applyStart" && ++started === 2) setTimeout(() => controller.abort(), 500);
   };
-  const roots = await openAll({ directory: "roots", env, onEvent });
+  const create = ({ signal }) => delay(60_000, {}, { signal });
+  const server = defineResource({ type: "slow_server", schema: {}, create, read: () => ({}), delete() {} });
+  const providers = { "hashicorp/slow": defineProvider({ name: "slow", version: "1.0.0", resources: [server] }) };
+  const roots = await openAll({ directory: "roots", env, onEvent, providers });
   const { message } = await roots.apply({ signal: controller.signal }).catch((error) => error);
   expect(message.match(/may have been created/g)).toHaveLength(1);
-  expect(message).toContain("\n  - [a] time_sleep.s\n  - [b] time_sleep.s\n");
+  expect(message).toContain("\n  - [a] slow_server.s\n  - [b] slow_server.s\n");
 });

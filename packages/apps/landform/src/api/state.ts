@@ -1,8 +1,9 @@
 import {
-  formatAbsResourceInstance,
+  type AddressPattern,
   isProviderSourceError,
   type Provider,
   parseAbsResourceInstance,
+  parsePattern,
   parseProviderSource,
   parseTarget,
 } from "@landform/addrs";
@@ -141,24 +142,26 @@ export class ProjectState {
     return readState(this.#runner, options, async (session, _, call) => call.take(await findPending(session)));
   }
 
-  /** Add the pending objects at these addresses to the state, or all that have no conflict. Returns their addresses. */
+  /** Add the pending objects that these addresses or patterns match, or all, unless they have a conflict. Returns their addresses. */
   adopt(addresses?: string | readonly string[], options: CallOptions = {}): Promise<readonly string[]> {
     return this.#locked("state-resolve", options, async (session, _, call) => {
-      const name = (text: string) => formatAbsResourceInstance(parsed(call, parseAbsResourceInstance, text));
-      return call.take(await adoptPending(session, addresses === undefined ? undefined : [addresses].flat().map(name)));
+      const patterns = addresses === undefined ? undefined : patternsOf(call, addresses);
+      return call.take(await adoptPending(session, patterns));
     });
   }
 
-  /** Forget all that is pending, and return it. The objects themselves are left as they are. */
+  /**
+   * Add the finished changes that any plan would add, and forget all else that is pending. In the result, `recoverable` is
+   * what was added. The objects themselves are left as they are.
+   */
   discard(options: CallOptions = {}): Promise<PendingRecovery> {
     return this.#locked("state-resolve", options, async (session, _, call) => call.take(await discardPending(session)));
   }
 
-  /** Forget what is recorded about these addresses, and return them. The objects themselves are left as they are. */
+  /** Forget the records that these addresses or patterns match, and return their addresses. The objects are left as they are. */
   discardAt(addresses: string | readonly string[], options: CallOptions = {}): Promise<readonly string[]> {
     return this.#locked("state-resolve", options, async (session, _, call) => {
-      const name = (text: string) => formatAbsResourceInstance(parsed(call, parseAbsResourceInstance, text));
-      return call.take(await discardAddresses(session, [addresses].flat().map(name)));
+      return call.take(await discardAddresses(session, patternsOf(call, addresses))).addresses;
     });
   }
 
@@ -295,4 +298,8 @@ function providerAt(source: string, { dialect }: Pick<Project, "dialect">, call:
   call.checkString("A provider's source address", source);
   const provider = parseProviderSource(source, dialect.registryHost);
   return isProviderSourceError(provider) ? call.fail(provider.summary, provider.detail) : provider;
+}
+
+function patternsOf(call: Call, texts: string | readonly string[]): readonly AddressPattern[] {
+  return [texts].flat().map((text) => parsed(call, parsePattern, text));
 }

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { changesBeyondReview, type PlannedRoot, toRecordedRoot } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
-import type { Diagnostic, PlanDocument } from "landform";
-import type { TiedChanges } from "landform/internal";
+import type { Diagnostic, LandformPlan, PlanDocument } from "landform";
+import { contentOf, isSafeToRepeat, repeatRiskAt, type TiedChanges } from "landform/internal";
 
 type ResourceChange = NonNullable<PlanDocument["resource_changes"]>[number];
 
@@ -10,11 +10,22 @@ type ResourceChange = NonNullable<PlanDocument["resource_changes"]>[number];
 export interface OpenOperation {
   readonly address: string;
   readonly action: string;
+  /** A create of an object that cannot exist twice, so nobody needs to look for it. */
+  readonly isLocal?: boolean;
 }
 
-export function openOperations(warnings: readonly Diagnostic[]): readonly OpenOperation[] {
+/** The operations that `warnings` list, without the creates that `plan` may repeat unattended. */
+export function openOperations(warnings: readonly Diagnostic[], plan: LandformPlan): readonly OpenOperation[] {
   const all = warnings.flatMap(({ extra }) => (extra?.kind === "interruptedRun" ? extra.unknown : []));
-  return [...new Map(all.map((operation) => [`${operation.address} ${operation.action}`, operation])).values()];
+  const distinct = [
+    ...new Map(all.map((operation) => [`${operation.address} ${operation.action}`, operation])).values(),
+  ];
+  const content = contentOf(plan);
+  return distinct.flatMap(({ address, action }) => {
+    if (content === undefined || (action !== "create" && action !== "replace")) return { address, action };
+    if (isSafeToRepeat(address, content.plan, content.project)) return [];
+    return { address, action, isLocal: repeatRiskAt(address, content.project.root) !== "duplicate" };
+  });
 }
 
 /**
@@ -33,7 +44,10 @@ export function unknownOutcomes(open: readonly OpenOperation[], plan: PlanDocume
   );
   if (unknown.length === 0) return undefined;
   const list = listOf(unknown.map(({ address, action }) => `${address} (${action})`));
-  return `An apply was interrupted, and it is not known how these operations ended:\n${list}\nLook for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice. If you have dealt with them, you can also discard this run and dismiss the notice on the workspace's page.`;
+  const advice = unknown.every(({ isLocal }) => isLocal)
+    ? "These objects cannot exist twice, but their provisioners or actions may have run, or other objects may hold their values. Check that before you approve."
+    : "Look for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice.";
+  return `An apply was interrupted, and it is not known how these operations ended:\n${list}\n${advice} If you have dealt with them, you can also discard this run and dismiss the notice on the workspace's page.`;
 }
 
 export interface ComparedPlan {

@@ -103,7 +103,7 @@ async function execute(
         ? await linkedPlan(task, channel, planSettings(job, task.options), (settings) => job.project.plan(settings))
         : { plan: await createPlan(job, task.options) };
     if (linked === undefined) return { kind: "paused" };
-    const unknown = openOperations(linked.plan.warnings);
+    const unknown = openOperations(linked.plan.warnings, linked.plan);
     return keepPlan(job, linked, unknown.length > 0 ? unknownOutcomes(unknown, linked.plan.json()) : undefined);
   }
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
@@ -190,7 +190,7 @@ async function continueApply(
   const tied = shown && findTiedChanges({ ...shown, config: shown.project.root, dialect: shown.project.dialect });
   const objection =
     (job.task.holdsOnlyDeferred ? undefined : job.task.holdReason) ??
-    unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ??
+    unknownOutcomes(openOperations([...recovery, ...plan.warnings], plan), rest) ??
     unapprovedChanges(before, after) ??
     (exceedsRound(before, after) ? job.task.holdReason : undefined);
   const holdReason = [objection, tied && brokenTies(tied, approved, rest)].filter(Boolean).join("\n\n");

@@ -1,6 +1,6 @@
 import { abridge } from "@landform/diagnostics";
 import { html } from "hono/html";
-import type { PendingRecovery } from "landform/internal";
+import { type PendingRecovery, repeatRiskAt } from "landform/internal";
 import type { InWorkspace } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
 import { findInterruption } from "../runs/interrupted-apply.js";
@@ -31,8 +31,11 @@ export async function interruptionNotice(request: AuthenticatedRequest & InWorks
 
 function describe({ recoverable, objects, unknown }: PendingRecovery): Html {
   const [created, doubtful] = [objects.map(({ address }) => address), unknown.map(({ address }) => address)];
+  // The page has no configuration, so it cannot tell whether a block has a provisioner.
   const advice =
-    "Import the objects that exist, or delete them and dismiss this notice. Until then, applies wait for a person.";
+    created.length > 0 || doubtful.some((address) => repeatRiskAt(address) === "duplicate")
+      ? "Import the objects that exist, or delete them and dismiss this notice. Until then, applies wait for a person."
+      : "Such objects cannot exist twice, so the next apply creates them again. It waits for a person only if one has a provisioner or an action.";
   return html`${sentence("The next run records its changes to", recoverable)}
     ${sentence("It created objects that the state lacks:", created)}
     ${sentence("It may have created", doubtful)}

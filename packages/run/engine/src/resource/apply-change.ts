@@ -21,6 +21,7 @@ import { withConfigMarks, withCopiesConcealed } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
 import { type ProviderDiagnosticContext, reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
+import { canExistTwice } from "./repeat-risk.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 import { withRetries } from "./with-retries.js";
 
@@ -90,10 +91,17 @@ function isResultLost(
   return accepted.kind === "null" && (wasInterrupted || !diagnostics.some(({ severity }) => severity === "error"));
 }
 
-/** A refresh settles an update or delete whose result is lost, but cannot find an object that never reached the state. */
-function withAdvice(diagnostics: readonly Diagnostic[], { name }: ResourceInstance): readonly Diagnostic[] {
+/**
+ * A refresh settles an update or delete whose result is lost, but cannot find an object that never reached the state.
+ * Nobody needs to look for an object that cannot exist twice.
+ */
+function withAdvice(diagnostics: readonly Diagnostic[], { name, block }: ResourceInstance): readonly Diagnostic[] {
   const last = diagnostics.findLast(({ severity }) => severity === "error");
-  return diagnostics.map((diagnostic) => (diagnostic === last ? withLostObject(diagnostic, name) : diagnostic));
+  const asLost = (error: Diagnostic): Diagnostic =>
+    canExistTwice(block.provider.address.provider)
+      ? withLostObject(error, name)
+      : { ...error, extra: { kind: "lostObject" } };
+  return diagnostics.map((diagnostic) => (diagnostic === last ? asLost(diagnostic) : diagnostic));
 }
 
 /** Validate the provider's new object, and return the part of it that can be stored. */

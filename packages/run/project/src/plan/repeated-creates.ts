@@ -2,9 +2,13 @@ import { type AbsResourceInstance, formatAbsResourceInstance, parseAbsResourceIn
 import type { ModuleNode } from "@landform/config";
 import { addressAfterMoves } from "@landform/engine";
 import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
-import type { UnknownCreate } from "../state/unknown-creates.js";
+import type { Project } from "../project.js";
+import { repeatRiskAt } from "../state/repeat-risk.js";
+import { needsDecision, type UnknownCreate } from "../state/unknown-creates.js";
+import { hideKeys } from "./hidden-keys.js";
+import type { ProjectPlan } from "./plan-metadata.js";
 
-/** Those of `creates` that applying `plan` would make a second time, also under a new address. */
+/** Those of `creates` that applying `plan` would make a second time, also under a new address, and that a person must settle. */
 export function repeatedCreates(
   plan: Plan,
   creates: readonly UnknownCreate[],
@@ -17,8 +21,17 @@ export function repeatedCreates(
   return creates.flatMap((create) => {
     const plannedAddress = possibleAddresses(create.address, config).find((each) => changes.has(each));
     const planned = changes.get(plannedAddress ?? "");
-    return planned !== undefined && repeats(planned, create, plan) ? [{ ...create, plannedAddress }] : [];
+    const isRepeated = planned !== undefined && repeats(planned, create, plan);
+    return isRepeated && needsDecision(create, config) ? [{ ...create, plannedAddress }] : [];
   });
+}
+
+/** Whether `plan` may be applied unattended, however the interrupted create at `address` has ended. */
+export function isSafeToRepeat(address: string, { metadata }: ProjectPlan, project: Project): boolean {
+  // These include the finished objects of a pending journal.
+  const refused = metadata.repeatedCreates ?? [];
+  if (refused.includes(address) || refused.includes(hideKeys(address, project))) return false;
+  return repeatRiskAt(address, project.root) === "none";
 }
 
 /** Where the configuration may declare the object of an interrupted create by now. */

@@ -1,3 +1,4 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
 import { dialects } from "@landform/dialect";
 import { expect, it } from "vitest";
 import { placeOf } from "../../../../../tests/support/journal-notation.js";
@@ -57,4 +58,21 @@ it("advises an import at the new address, and a discard at the recorded one", as
     "  tofu import 'test_a.new' ID",
     "  landform state recover -discard 'test_a.old'",
   ]);
+});
+
+it.each([
+  ["create", "", false],
+  ["replace", "", false],
+  ["adoptable", "", true],
+  ["create", 'provisioner "local-exec" { command = "true" }', true],
+])("an interrupted %s of an object that cannot exist twice, with %j, is refused: %s", async (kind, body, isRefused) => {
+  const { root: config } = (await loadText({ "main.tf": `resource "time_sleep" "a" {\n${body}\n}` })).value;
+  const changes = [{ address: parseAbsResourceInstance("time_sleep.a"), change: { action: "create" } }];
+  const project = { root: config, dialect: dialects.tofu, directory: ".", env: {}, files: filesInMemory({}) };
+  const errors = await guardUnknownCreates(
+    { changes },
+    { unknownCreates: [{ kind, address: "time_sleep.a" }] },
+    project,
+  );
+  expect(errors.map(({ detail }) => detail.includes("import"))).toEqual(isRefused ? [false] : []);
 });

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { commandFor } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import { landformSwitch } from "../landform-switch.js";
 import { repeatedCreates } from "../plan/repeated-creates.js";
@@ -18,7 +19,12 @@ export async function guardUnknownCreates(
   const parts = [
     `An interrupted apply may have created these objects, and this plan would create them a second time:\n${list}`,
     "Nothing was changed. Look for each object, settle it with one of these commands, and then plan and apply again.",
-    ...settlingSteps(repeated, project.dialect),
+    ...settlingSteps(repeated, project),
   ];
-  return [{ severity: "error", summary: "Objects may already exist", detail: parts.join("\n\n") }];
+  const extra = {
+    kind: "repeatedCreates",
+    command: `${commandFor(project.dialect.target)} state recover`,
+    canAdopt: repeated.some(({ kind }) => kind === "adoptable"),
+  } as const;
+  return [{ severity: "error", summary: "Objects may already exist", detail: parts.join("\n\n"), extra }];
 }

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { parsePattern } from "@landform/addrs";
 import { dialects } from "@landform/dialect";
 import { formatStateFile, listRecords, replaceRecords, StateManager } from "@landform/state";
 import { expect, it, onTestFinished } from "vitest";
@@ -9,6 +10,7 @@ import { deleteSpentJournals, discardAddresses } from "./discard-addresses.js";
 import { encodeBatch, listBatches } from "./journal-batches.js";
 import { JournalWriter } from "./journal-text.js";
 import { inspectJournals } from "./recover-state.js";
+import { adoptPending } from "./resolve-pending.js";
 import { unknownCreatesOf } from "./unknown-creates.js";
 
 const dialect = dialects.tofu;
@@ -64,15 +66,16 @@ async function sessionWith({ records = [], journals = {}, target, failing }) {
 }
 
 const short = (address) => address.replace("test_a.", "");
+const patternOf = (name) => parsePattern(`test_a.${name}`);
 const recordsIn = ({ manager }) =>
   listRecords(manager.stored.state)
     .map(({ address, record }) => `${short(address)} ${record.kind}`)
     .sort();
 
 async function discard(session, ...names) {
-  const addresses = names.map((name) => `test_a.${name}`);
-  const { value, diagnostics } = await discardAddresses(session, addresses);
-  return [...(value?.map(short) ?? []), ...diagnostics.map(({ summary }) => summary)];
+  const patterns = names.map(patternOf);
+  const { value, diagnostics } = await discardAddresses(session, patterns);
+  return [...(value?.addresses.map(short) ?? []), ...diagnostics.map(({ summary }) => summary)];
 }
 
 async function stillUnknown(session) {
@@ -92,6 +95,34 @@ it.each(["other", "kept"])("discards nothing if the address %s has no such recor
   const session = await sessionWith({ records: ["a unknownCreate", "kept failedDeletion"] });
   expect(await discard(session, "a", name)).toEqual(["Cannot discard record"]);
   expect(session.writes()).toBe(0);
+});
+
+it.each([
+  [["*"], ["a[0]", "a[1]", "ab", "b", "b[0]"]],
+  [["a"], ["a[0]", "a[1]"]],
+  [
+    ["a[*]", "a[1]"],
+    ["a[0]", "a[1]"],
+  ],
+  [["b"], ["b"]],
+  [["a*", "c*"], ["Cannot discard record"]],
+])("the patterns %j discard %j", async (patterns, want) => {
+  const session = await sessionWith({
+    records: ["a[0]", "a[1]", "ab", "b", "b[0]"].map((name) => `${name} unknownCreate`),
+  });
+  expect((await discard(session, ...patterns)).sort()).toEqual(want);
+});
+
+it.each([
+  [["a*"], ["a", "ab"]],
+  [["*"], ["a", "ab", "b"]],
+  [["k*"], ["Cannot adopt object"]],
+  [["a", "c*"], ["Cannot adopt object"]],
+])("the patterns %j adopt %j", async (patterns, want) => {
+  const journal = ["a", "ab", "b", "kept"].map((name, index) => `create ${name}, ${name}=${index + 2}, end ${name}`);
+  const session = await sessionWith({ journals: { a1: journal.join(", ") } });
+  const { value = [], diagnostics } = await adoptPending(session, patterns.map(patternOf));
+  expect([...value.map(short), ...diagnostics.map(({ summary }) => summary)]).toEqual(want);
 });
 
 it("keeps a pending journal until all its addresses are discarded", async () => {

@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { type AddressPattern, formatAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
   isDiscardable,
@@ -9,47 +9,60 @@ import {
   type StateManager,
 } from "@landform/state";
 import { type Assessment, type PendingRun, runName } from "./assess-journals.js";
+import { changedInstances } from "./changed-instances.js";
 import { inspectJournals, keepReminder, recoverState } from "./recover-state.js";
+import { selectAddresses } from "./select-addresses.js";
 import type { StateSession } from "./state-session.js";
 
+export interface Discarded {
+  /** The addresses whose finished changes were added to the state first, as any plan would have added them. */
+  readonly recovered: readonly string[];
+  readonly addresses: readonly string[];
+}
+
 /**
- * Forget what is recorded about `addresses`, and return them: each record whose kind `isDiscardable`, and what journals say.
- * No object is touched, and other addresses keep their records. Open the session with `recovers: false`.
+ * Forget what is recorded about the addresses that `patterns` match: each record whose kind `isDiscardable`, and what
+ * journals say. No object is touched, and other addresses keep their records. Open the session with `recovers: false`.
  */
 export async function discardAddresses(
   session: StateSession,
-  addresses: readonly string[],
-): Promise<WithDiagnostics<readonly string[] | undefined>> {
+  patterns: readonly AddressPattern[],
+): Promise<WithDiagnostics<Discarded | undefined>> {
   const { manager } = session;
+  const before = manager.state;
   const { value: found, diagnostics } = await recoverAndInspect(session);
   if (found === undefined) return { value: undefined, diagnostics };
+  const recovered = changedInstances(before, manager.state);
   const listed = listedAddresses(found, manager.state);
-  const refusals = addresses.filter((address) => !listed.has(address)).map(notListed);
+  const matches = patterns.map((pattern) => ({ pattern, selected: selectAddresses(pattern, listed) }));
+  const refusals = matches.flatMap(({ pattern, selected }) => (selected.length > 0 ? [] : notListed(pattern.text)));
   if (refusals.length > 0) return { value: undefined, diagnostics: refusals };
+  const addresses = new Set(matches.flatMap(({ selected }) => selected));
 
   // A journal cannot be edited, so the state notes which of its entries no longer count.
   const notes = found.pending.flatMap((run) =>
     addressesIn(run)
-      .filter((address) => addresses.includes(address))
+      .filter((address) => addresses.has(address))
       .map((address) => ({ address, record: { kind: "discardedCreate", run: runName(run.remains) } as const })),
   );
   const state = replaceRecords(
     manager.state,
-    (record, address) => isDiscardable(record) && addresses.includes(address),
+    (record, address) => isDiscardable(record) && addresses.has(address),
     notes,
   );
   const saved = await saveIfChanged(manager, state);
   if (hasErrors(saved)) return { value: undefined, diagnostics: saved };
   if (found.reminder?.local !== undefined) {
-    const left = found.unresolved.filter((operation) => !addresses.includes(journaledName(operation)));
+    const left = found.unresolved.filter((operation) => !addresses.has(journaledName(operation)));
     await keepReminder(found.reminder.local.file, left, await session.journalPlaces());
   }
   const tidied = notes.length === 0 ? [] : await deleteSpentJournals(session);
-  return { value: hasErrors(tidied) ? undefined : addresses, diagnostics: [...saved, ...tidied] };
+  const value = { recovered, addresses: [...addresses] };
+  return { value: hasErrors(tidied) ? undefined : value, diagnostics: [...saved, ...tidied] };
 }
 
 /** Add the changes that need no request, and judge the journals that are left. Returns only errors. */
-async function recoverAndInspect(session: StateSession): Promise<WithDiagnostics<Assessment | undefined>> {
+export async function recoverAndInspect(session: StateSession): Promise<WithDiagnostics<Assessment | undefined>> {
   const recovered = await recoverState(await session.journalPlaces());
   const { value, diagnostics } = hasErrors(recovered.diagnostics)
     ? { value: undefined, diagnostics: recovered.diagnostics }

@@ -1,3 +1,4 @@
+import type { ModuleNode } from "@landform/config";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
@@ -35,6 +36,8 @@ export interface JournalPlaces {
   /** Report refused side objects even if nothing suggests that they hold a journal. */
   readonly reportsDenial?: boolean;
   readonly dialect: Dialect;
+  /** It decides the advice on unknown creates. */
+  readonly config?: ModuleNode;
   readonly encryption: JournalEncryption | undefined;
 }
 

@@ -1,10 +1,17 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { reasonOf } from "@landform/backends";
+import type { ModuleNode } from "@landform/config";
 import type { Diagnostic, UnknownOutcome } from "@landform/diagnostics";
 import { journaledName, mayHaveCreated, type OpenOperation, type State } from "@landform/state";
+import { repeatRiskAt } from "./repeat-risk.js";
 
 /** After a recovery. `wasChanged`: it added something to the state. */
-export function interrupted(wasChanged: boolean, open: readonly OpenOperation[], state: State): Diagnostic {
+export function interrupted(
+  wasChanged: boolean,
+  open: readonly OpenOperation[],
+  state: State,
+  config: ModuleNode | undefined,
+): Diagnostic {
   const parts: string[] = [];
   if (wasChanged)
     parts.push(
@@ -13,19 +20,42 @@ export function interrupted(wasChanged: boolean, open: readonly OpenOperation[],
     );
   const created = open.filter((operation) => mayHaveCreated(operation, state));
   const others = open.filter((operation) => !mayHaveCreated(operation, state));
-  if (created.length > 0) {
+  if (created.length > 0)
     parts.push(
-      `These objects may have been created, but are not in the state:\n${listOperations(created)}\n\nLook for them before you apply: import those that are there, or delete them by hand. Otherwise they could be created twice. "landform state recover -discard ADDRESS" takes one off this list.`,
+      ...describeCreates(created.map(unknownOutcome), config),
+      '"landform state recover -discard ADDRESS" takes one off this list.',
     );
-  }
-  if (created.some(({ action }) => action === "replace")) {
-    parts.push("For a replacement, the state has another object at that address. Look for a second one beside it.");
-  }
   if (others.length > 0)
     parts.push(
       `It is not known how these operations ended; the objects are looked at again:\n${listOperations(others)}`,
     );
   return warning(parts.join("\n\n"), open);
+}
+
+/** Paragraphs that list `creates` by the risk of repeating them, each with what to do. */
+export function describeCreates(creates: readonly UnknownOutcome[], config: ModuleNode | undefined): readonly string[] {
+  const groups = Object.groupBy(creates, ({ address }) => repeatRiskAt(address, config));
+  const { duplicate = [], sideEffect = [], none = [] } = groups;
+  const section = (group: readonly UnknownOutcome[], heading: string, ...advice: readonly string[]) => {
+    const lines = group.map(({ address, action }) => `  - ${address} (${action})`);
+    return lines.length === 0 ? [] : [[heading, ...lines].join("\n"), ...advice];
+  };
+  return [
+    ...section(
+      duplicate,
+      "These objects may have been created, but are not in the state:",
+      "Look for them before you apply: import those that are there, or delete them by hand. Otherwise they could be created twice.",
+    ),
+    ...(duplicate.some(({ action }) => action === "replace")
+      ? ["For a replacement, the state has another object at that address. Look for a second one beside it."]
+      : []),
+    ...section(
+      sideEffect,
+      "These objects may have been created, and their provisioners or actions may have run:",
+      "Check what those have done before you apply. Otherwise they could run twice.",
+    ),
+    ...section(none, "These objects may have been created, but cannot exist twice, so an apply can create them again:"),
+  ];
 }
 
 /** About a journal that was not recovered, because the run that writes it may still be under way. */

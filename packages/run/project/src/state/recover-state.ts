@@ -104,12 +104,12 @@ export async function recoverInMemory(recovery: Recovery, refusal?: Diagnostic):
 
 /** For runs that only read: the objects that an earlier run may have created, according to the snapshot and a reminder file. */
 export async function readReminders(places: JournalPlaces): Promise<readonly Diagnostic[]> {
-  const { manager, target } = places;
+  const { manager, target, config } = places;
   const found = target && (await inspectJournals({ ...places, sideObjects: undefined }));
   const unresolved = found?.value?.unresolved ?? unknownCreatesIn(manager.state);
   return [
     ...(found?.diagnostics ?? []),
-    ...(unresolved.length === 0 ? [] : [interrupted(false, unresolved, manager.state)]),
+    ...(unresolved.length === 0 ? [] : [interrupted(false, unresolved, manager.state, config)]),
   ];
 }
 
@@ -119,13 +119,14 @@ export async function deleteRemains({ stored, local }: RunRemains, { sideObjects
   return stored === undefined || sideObjects === undefined || deleteBatches(sideObjects, stored.names);
 }
 
-function describe({ proven, pending, unresolved }: Assessment, { manager, dialect, migratedWorkspace }: Recovery) {
+function describe({ proven, pending, unresolved }: Assessment, recovery: Recovery) {
+  const { manager, dialect, config, migratedWorkspace } = recovery;
   const state = proven?.state ?? manager.state;
   const wasChanged = !statesEqual(state, manager.state);
   const open = distinct([...unresolved, ...(proven?.open ?? [])]);
   const staysBehind = pending.some(({ remains }) => remains.stored !== undefined || remains.local === undefined);
   return [
-    ...(wasChanged || open.length > 0 ? [interrupted(wasChanged, open, state)] : []),
+    ...(wasChanged || open.length > 0 ? [interrupted(wasChanged, open, state, config)] : []),
     ...pending.map((run) => notAdopted(run, dialect)),
     ...(migratedWorkspace !== undefined && staysBehind ? [notMigrated(migratedWorkspace, dialect)] : []),
   ];

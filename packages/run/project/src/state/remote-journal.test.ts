@@ -1,7 +1,8 @@
 // @module-tag long
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance, parsePattern } from "@landform/addrs";
 import { LocalBackend } from "@landform/backends";
 import { stringValue } from "@landform/cty";
 import { type Diagnostic, invariant } from "@landform/diagnostics";
@@ -273,8 +274,10 @@ describe("side objects", () => {
     const left = await killedHalfway(new MemoryStateServer());
     left.state = edited(left, { serial: 4 });
     const { session } = await open(left, { ...locked, recovers: false });
-    expect(await adoptPending(session, ["terraform_data.b"])).toMatchObject({ diagnostics: [{ severity: "error" }] });
-    expect((await adoptPending(session, ["terraform_data.a[1]"])).value).toEqual(["terraform_data.a[1]"]);
+    expect(await adoptPending(session, [parsePattern("terraform_data.b")])).toMatchObject({
+      diagnostics: [{ severity: "error" }],
+    });
+    expect((await adoptPending(session, [parsePattern("terraform_data.a[1]")])).value).toEqual(["terraform_data.a[1]"]);
     expect((await findPending(session)).value?.objects).toMatchObject([{ address: "terraform_data.a[0]" }]);
     expect((await discardPending(session)).value?.unknown).toHaveLength(2);
     await session.close();

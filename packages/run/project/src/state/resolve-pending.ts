@@ -1,21 +1,17 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { type AddressPattern, formatAbsResourceInstance } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, hasErrors, type UnknownOutcome, type WithDiagnostics } from "@landform/diagnostics";
-import {
-  instancesEqual,
-  journaledName,
-  mayHaveCreated,
-  replaceRecords,
-  type State,
-  WorkingState,
-} from "@landform/state";
+import { journaledName, mayHaveCreated, replaceRecords, type State, WorkingState } from "@landform/state";
 import { type Assessment, distinct } from "./assess-journals.js";
-import { deleteSpentJournals } from "./discard-addresses.js";
+import { changedInstances } from "./changed-instances.js";
+import { deleteSpentJournals, recoverAndInspect } from "./discard-addresses.js";
 import { hasKnownBatches } from "./find-remains.js";
 import { isDeniedJournal, unknownOutcome } from "./interrupted-run.js";
 import { type PendingObject, pendingObject } from "./pending-objects.js";
 import { deleteRemains, inspectJournals, recoverState } from "./recover-state.js";
+import { selectAddresses } from "./select-addresses.js";
 import type { StateSession } from "./state-session.js";
-import { type UnknownCreate, unknownCreatesOf } from "./unknown-creates.js";
+import { needsDecision, type UnknownCreate, unknownCreatesOf } from "./unknown-creates.js";
 
 /** What interrupted runs have left to do. */
 export interface PendingRecovery {
@@ -33,33 +29,41 @@ export async function findPending(session: StateSession): Promise<WithDiagnostic
   return { value: value && summarizePending(value, session.manager.state), diagnostics };
 }
 
-/** What interrupted runs may have created, as far as the journals can be read. Changes nothing. */
-export async function findUnknownCreates(session: StateSession): Promise<readonly UnknownCreate[]> {
+/** The creates of interrupted runs that a person must settle, as far as the journals can be read. Changes nothing. */
+export async function findUnknownCreates(session: StateSession, config: ModuleNode): Promise<readonly UnknownCreate[]> {
   const { value } = await inspectJournals(await session.journalPlaces());
-  return value === undefined ? [] : unknownCreatesOf(value, session.manager.state);
+  const creates = value === undefined ? [] : unknownCreatesOf(value, session.manager.state);
+  return creates.filter((create) => needsDecision(create, config));
 }
 
 /**
- * Add pending objects to the state: those at `addresses`, or all that have no conflict. Changes that need no request are
- * added in either case. Returns the addresses of both. Open the session with `recovers: false`.
+ * Add pending objects to the state: those that `patterns` match, or all, unless they have a conflict. Changes that need no
+ * request are added in either case. Returns the addresses of both. Open the session with `recovers: false`.
  */
 export async function adoptPending(
   session: StateSession,
-  addresses?: readonly string[],
+  patterns?: readonly AddressPattern[],
 ): Promise<WithDiagnostics<readonly string[] | undefined>> {
   const { manager } = session;
   const places = await session.journalPlaces();
   const { value: found, diagnostics } = await inspectJournals({ ...places, reportsDenial: true });
   if (found === undefined) return { value: undefined, diagnostics };
   const { recoverable, objects } = summarizePending(found, manager.state);
-  const isFutile = recoverable.length === 0 && objects.every(({ conflict }) => conflict !== undefined);
-  const named = addresses ?? (isFutile ? [...new Set(objects.map(({ address }) => address))] : []);
-  const refusals = named.flatMap((each) => (recoverable.includes(each) ? [] : refusal(each, objects)));
+  const listed = new Set([...recoverable, ...objects.map(({ address }) => address)]);
+  const free = objects.filter(({ conflict }) => conflict === undefined).map(({ address }) => address);
+  const addable = new Set([...recoverable, ...free]);
+  const selections = patterns?.map((pattern) => selectAddresses(pattern, listed)) ?? [[...listed]];
+  const unmatched = patterns?.filter((_, index) => selections[index]?.length === 0) ?? [];
+  const futile = selections.filter((selected) => !selected.some((address) => addable.has(address)));
+  const refusals = [...unmatched.map(({ text }) => text), ...futile.flat()].map((each) => refusal(each, objects));
+  const selected = new Set(selections.flat());
   const problems = refusals.length > 0 ? refusals : errorsOf(await recoverState(places));
   if (problems.length > 0) return { value: undefined, diagnostics: [...diagnostics, ...problems] };
   const chosen = found.pending
     .flatMap((run) => run.objects)
-    .filter(({ record, conflict }) => conflict === undefined && (addresses?.includes(journaledName(record)) ?? true));
+    .filter(
+      ({ record, conflict }) => conflict === undefined && selected.has(formatAbsResourceInstance(record.address)),
+    );
   // Two runs may each have created an object at one address. One of them then stays pending.
   const adopted = new Map(chosen.map(({ record }) => [journaledName(record), record]));
   if (adopted.size === 0) return { value: recoverable, diagnostics: [] };
@@ -73,16 +77,21 @@ export async function adoptPending(
   return { value: [...recoverable, ...adopted.keys()], diagnostics: [...saved, ...tidied] };
 }
 
-/** Forget all that is pending, and return it. No object is touched. Open the session with `recovers: false`. */
+/**
+ * Add the changes that any plan would add, and forget all else that is pending. In the result, `recoverable` is what was
+ * added. No object is touched. Open the session with `recovers: false`.
+ */
 export async function discardPending(session: StateSession): Promise<WithDiagnostics<PendingRecovery | undefined>> {
   const { manager } = session;
   const places = await session.journalPlaces();
-  const { value: found, diagnostics } = await inspectJournals({ ...places, reportsDenial: true });
-  if (found === undefined) return { value: undefined, diagnostics };
+  const { value: seen, diagnostics } = await inspectJournals({ ...places, reportsDenial: true });
+  if (seen === undefined) return { value: undefined, diagnostics };
   const isDenied = diagnostics.some(isDeniedJournal);
-  // The snapshot must go on pointing to a journal that stays.
+  // The snapshot must go on pointing to a journal that stays, so this check comes before any write.
   if (isDenied && hasKnownBatches(places)) return { value: undefined, diagnostics: [...diagnostics, notDeleted] };
-  const value = summarizePending(found, manager.state);
+  const value = summarizePending(seen, manager.state);
+  const { value: found, diagnostics: failures } = await recoverAndInspect(session);
+  if (found === undefined) return { value: undefined, diagnostics: [...diagnostics, ...failures] };
   const { proven, pending, settled, reminder } = found;
   const runs = [proven?.remains, ...pending.map(({ remains }) => remains), ...settled, reminder];
   for (const remains of runs.filter((run) => run !== undefined))
@@ -111,26 +120,13 @@ export function summarizePending({ proven, pending, unresolved }: Assessment, st
   };
 }
 
-function changedInstances(before: State, after: State): readonly string[] {
-  const missingIn = (other: State, state: State) =>
-    [...state.resources].flatMap(([name, { module, resource, instances }]) =>
-      [...instances].flatMap(([key, instance]) => {
-        const counterpart = other.resources.get(name)?.instances.get(key);
-        const isSame = counterpart !== undefined && instancesEqual(instance, counterpart);
-        return isSame ? [] : formatAbsResourceInstance({ module, resource, key });
-      }),
-    );
-  return [...new Set([...missingIn(before, after), ...missingIn(after, before)])];
-}
-
-function refusal(address: string, listed: readonly PendingObject[]): readonly Diagnostic[] {
-  const candidates = listed.filter((object) => object.address === address);
-  if (candidates.some(({ conflict }) => conflict === undefined)) return [];
+function refusal(address: string, listed: readonly PendingObject[]): Diagnostic {
+  const conflict = listed.find((object) => object.address === address)?.conflict;
   const detail =
-    candidates[0] === undefined
+    conflict === undefined
       ? `No pending object has the address ${address}. Run "state recover" without options to list them.`
-      : `${address} cannot be adopted, because ${candidates[0].conflict}. Move or remove that one first, or delete the duplicate by hand and use -discard.`;
-  return [{ severity: "error", summary: "Cannot adopt object", detail }];
+      : `${address} cannot be adopted, because ${conflict}. Move or remove that one first, or delete the duplicate by hand and use -discard.`;
+  return { severity: "error", summary: "Cannot adopt object", detail };
 }
 
 const notDeleted: Diagnostic = {

@@ -145,6 +145,7 @@ export class SessionRecovery {
       notePlace: store.notePlace,
       locksEndWithConnection: store.locking?.endsWithConnection === true,
       dialect: project.dialect,
+      config: project.root,
       encryption: encryption.journal,
     };
   }

@@ -1,6 +1,7 @@
 import { dialects } from "@landform/dialect";
 import { expect, it } from "vitest";
 import { formatRecords, recordOf, recordsOf, stateOf } from "../../../../../tests/support/journal-notation.js";
+import { loadText } from "../../../../language/config/src/testing/load-text.js";
 import { createsToRecord, settlingSteps, unknownCreatesOf } from "./unknown-creates.js";
 
 const proven = (open, objects = "") => ({ proven: { open: recordsOf(open), state: stateOf(objects) } });
@@ -30,14 +31,17 @@ it.each([
   expect(creates.map(({ address, kind }) => `${address.replace("test_a.", "")} ${kind}`)).toEqual(want);
 });
 
-it("gives the commands that settle each kind", () => {
+it("gives the commands that settle each kind", async () => {
+  const source = 'resource "null_resource" "e" {\nprovisioner "local-exec" { command = "true" }\n}';
+  const project = { dialect: dialects.tofu, root: (await loadText({ "main.tf": source })).value.root };
   const creates = [
     { address: 'a.b["it\'s"]', kind: "create" },
     { address: "a.old", plannedAddress: "a.new", kind: "create" },
     { address: "a.c", kind: "replace" },
     { address: "a.d", kind: "adoptable" },
+    { address: "null_resource.e", kind: "create" },
   ];
-  expect(settlingSteps(creates, dialects.tofu)).toEqual([
+  expect(settlingSteps(creates, project)).toEqual([
     `If an object exists, import it by its ID:
   tofu import 'a.b["it'\\''s"]' ID
   tofu import 'a.new' ID`,
@@ -45,11 +49,16 @@ it("gives the commands that settle each kind", () => {
   landform state recover -adopt 'a.d'`,
     `These were being replaced. Look for a second object beside the state's, and delete it by hand:
   - a.c`,
-    `If an object does not exist, or you have deleted it, discard its record:
+    `These cannot exist twice, but their provisioners or actions may have run. If those must not run again, apply once without them:
+  - null_resource.e`,
+    `If an object may be created again, discard its record:
   landform state recover -discard 'a.b["it'\\''s"]'
   landform state recover -discard 'a.old'
   landform state recover -discard 'a.c'
-  landform state recover -discard 'a.d'`,
+  landform state recover -discard 'a.d'
+  landform state recover -discard 'null_resource.e'`,
+    `To discard all records that are left:
+  landform state recover -discard`,
   ]);
-  expect(settlingSteps([], dialects.tofu)).toEqual([]);
+  expect(settlingSteps([], project)).toEqual([]);
 });

@@ -143,7 +143,7 @@ describe("an apply that replaces a parent", () => {
 
         landform apply
 
-      Every apply fails until a read shows each object as declared. To accept one as it is instead, run:
+      Every apply fails until a read shows each object as declared. If an attribute may differ, add it to ignore_changes. To accept an object as it is instead, run:
 
         landform state recover -discard 'svc_item.grant'
         landform state recover -discard 'svc_item.group'

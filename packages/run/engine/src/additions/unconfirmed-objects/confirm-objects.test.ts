@@ -51,7 +51,7 @@ describe("after an ignored update", () => {
 
         landform apply -replace=svc_item.disk
 
-      Every apply fails until a read shows each object as declared. To accept one as it is instead, run:
+      Every apply fails until a read shows each object as declared. If an attribute may differ, add it to ignore_changes. To accept an object as it is instead, run:
 
         landform state recover -discard 'svc_item.disk'"
     `);
