@@ -6,7 +6,7 @@ import { canDenyFiles, createWorld } from "./world.js";
 
 describe.each(table)("$name", { timeout: 120_000 }, (row) => {
   for (const condition of conditions) {
-    const { damage, says, isSafeBecause, knownGap, command = row.command, place = row.place } = row[condition];
+    const { damage, says, isSafeBecause, command = row.command, place = row.place } = row[condition];
     const outcome = isSafeBecause === undefined ? "stops" : `goes on, because ${isSafeBecause}`;
 
     const play = async (reference?: string) => {
@@ -23,8 +23,8 @@ describe.each(table)("$name", { timeout: 120_000 }, (row) => {
 
     const isSkipped = condition === "denied" && !canDenyFiles;
     const needs = isSkipped ? " (needs modes of files that bind this user)" : "";
-    const title = `${condition}: ${outcome}${knownGap ? ` (known gap: ${knownGap})` : ""}${needs}`;
-    it(title, { skip: isSkipped, fails: knownGap !== undefined }, async () => {
+    const title = `${condition}: ${outcome}${needs}`;
+    it(title, { skip: isSkipped }, async () => {
       const { text, isUntouched } = await play();
       expect(text).toMatch(says);
       if (isSafeBecause === undefined) expect(isUntouched, text).toBe(true);

@@ -16,8 +16,6 @@ interface Cell {
   readonly says: RegExp;
   /** Replaces the row's command. */
   readonly command?: string;
-  /** Why the cell does not hold yet. Its test fails once it does. */
-  readonly knownGap?: string;
   /** Replaces the row's place. */
   readonly place?: string;
 }
@@ -257,10 +255,7 @@ const marksRecord: Row = {
     world.write({ "client.tf": client("app@db") });
   },
   command: "plan",
-  missing: {
-    ...hidingOldValue(removing(marks)),
-    knownGap: "without a record, a plan in a terminal shows the old value, as Terraform's does",
-  },
+  missing: hidingOldValue(removing(marks)),
   denied: hidingOldValue(denying(marks)),
   truncated: hidingOldValue(truncating(marks)),
   stale: hidingOldValue(editing("s3:app", /"serial": ?\d+/, '"serial":99')),
