@@ -26,7 +26,7 @@ function checkout(files, options = {}) {
 
 async function job(files, line: string, options = {}) {
   const { run } = checkout(files, options);
-  await run("init");
+  await run(line.includes("-all") ? "init -all" : "init");
   return run(line);
 }
 
@@ -68,8 +68,8 @@ it("hides another root's old secret, and nothing else, in the comment of all roo
       resource "terraform_data" "app" { input = { size = "size-${key ? 1 : 2}", key = ${key ?? "null"} } }`,
     "landform.roots.hcl": 'root "app" {\n input "password" {\n root = "db"\n output = "password"\n }\n}',
   });
-  await checkout(files("strrev(var.password)")).run("apply -all -auto-approve");
-  expectOnlyPlain(await checkout(files(undefined)).run("plan -all -markdown"));
+  await job(files("strrev(var.password)"), "apply -all -auto-approve");
+  expectOnlyPlain(await job(files(undefined), "plan -all -markdown"));
 });
 
 it.for([

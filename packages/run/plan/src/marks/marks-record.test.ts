@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { marksOfVersion, noRecord, withPushedVersion, withVersion } from "./marks-record.js";
+import { haveSameMarks, isBlank, marksOfVersion, noRecord, withPushedVersion, withVersion } from "./marks-record.js";
 import { decodeRecord, encodeRecord } from "./record-format.js";
 import { noMarks } from "./version-marks.js";
 
@@ -112,4 +112,26 @@ it("takes the oldest versions for lost once it is full", () => {
   });
   expect(sizes).toEqual(["lost", "lost", 900, 900, 900]);
   expect(record.spans.length).toBeLessThan(3000);
+});
+
+it.each([
+  ["another order", { latest: marking("b", "a"), variables: ["y", "x"], inputs: ["y", "x"] }, true],
+  ["another history", { spans: [] }, true],
+  ["another version", { version: version(2) }, false],
+  ["other places", { latest: marking("a") }, false],
+  ["incomplete marks", { latest: { ...marking("a", "b"), isComplete: false } }, false],
+  ["other variables", { variables: ["x"] }, false],
+  ["other inputs", { inputs: ["x"] }, false],
+])("a record with %s has the same marks: case %#", (_, difference, want) => {
+  const record = { ...recordOf([[0, 1, "a", "b"]]), variables: ["x", "y"], inputs: ["x", "y"] };
+  expect(haveSameMarks(record, { ...record, ...difference })).toBe(want);
+});
+
+it.each([
+  ["no marks", recordOf([[0, 1]]), true],
+  ["a mark", recordOf([[0, 1, "a"]]), false],
+  ["an ended mark", recordOf([[1, 2]], recordOf([[0, 1, "a"]])), false],
+  ["a damaged text", decodeRecord("{"), false],
+])("a record with %s is blank: case %#", (_, record, want) => {
+  expect(isBlank(record)).toBe(want);
 });

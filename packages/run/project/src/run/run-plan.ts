@@ -129,8 +129,7 @@ async function reviewAndApply(
     else hooks.report([refreshDropped(undoCommand, undoLifetime)], "apply");
   }
   const { stored } = session.manager;
-  const { text } = session.marks;
-  if (stored && text) await readMarksInto(project, { marks: text, lineage: stored.lineage, serial: stored.serial });
+  if (stored && session.marks.text) await readMarksInto(project, { ...stored, marks: session.marks.text });
   return hasErrors(found)
     ? { kind: "failed", plan, counts, ...(standing && { standing }) }
     : { kind: "applied", project: request.project, plan, state, counts };
