@@ -4,6 +4,7 @@ import { findDelays } from "../../oracles/simulation/delays.mjs";
 import { findWorse } from "../../oracles/simulation/judge.mjs";
 import { Lockstep } from "../../oracles/simulation/lockstep.mjs";
 import { findMisreports } from "../../oracles/simulation/reports.mjs";
+import { findLateDeletions } from "../../oracles/simulation/starts.mjs";
 
 const graph = { modules: {}, nodes: ["a", "b"].map((id) => ({ id, module: "", values: {} })) };
 const context = { graph, graphs: [graph], way: "direct" };
@@ -45,6 +46,25 @@ it.each([
   ["update a denied, delete b", "update a denied, delete b, create b", ["an unrelated failure leaves b destroyed"]],
 ])("judges %j against %j", (ours, control, want) => {
   expect(textsOf(findWorse(outcomeOf(ours), outcomeOf(control), context))).toEqual(want);
+});
+
+it.each([
+  ["delete mcrowd[0], delete mcrowd[1], create acrowd[0]", ["user"], []],
+  ["delete mcrowd[0], create a, delete b", ["user"], []],
+  ["delete mcrowd[0], update a, delete mcrowd[1]", ["user"], ["delete mcrowd[1] starts after update a"]],
+  [
+    "create acrowd[0], delete mcrowd[0]",
+    [],
+    ["delete mcrowd[0] starts after create acrowd[0]", "the cloud lacks 1 members"],
+  ],
+])("judges the starts %j", (starts, members, want) => {
+  // The writes take effect in another order than they start.
+  const calls = starts
+    .split(", ")
+    .map((text, start) => ({ ...callOf(text), start }))
+    .toReversed();
+  const stored = [{ owner: "acrowd[0]", principal: "user" }];
+  expect(textsOf(findLateDeletions({ applies: [{ calls, stored, members }] }))).toEqual(want);
 });
 
 it("sees downtime behind a slow write", () => {

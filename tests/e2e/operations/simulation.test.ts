@@ -66,26 +66,51 @@ const retrySeeds = {
   "the advice cannot help a commit that fails anyway": 92_021,
 };
 
+/** Histories with more instances than places, in which release 0.12.0 starts a creation before a deletion that is ready. */
+const crowdSeeds = {
+  "a block changes its type, and is renamed in both directions": 100_002,
+  "a block gets an earlier address and takes": 100_003,
+};
+
 async function simulate(...args) {
   const running = promisify(execFile)(process.execPath, [script, ...args.map(String)]);
   const { stdout, stderr } = await running.catch((failure) => failure);
   return stdout + stderr;
 }
 
-it("keeps the default's promise in seeded histories", { timeout: 900_000 }, async () => {
+it("keeps the default's promise in a first few histories", { timeout: 600_000 }, async () => {
+  const named = namedSeeds["the cloud ignores an update that substitutes for a replacement"];
+  const output = await simulate(...ordinarySeeds.slice(0, 3), named, ...Object.values(crowdSeeds));
+  expect(output).toMatch(/^6 histories: \d equal, \d better, 1 named, 0 staged, 0 listed, 0 broken\.$/m);
+});
+
+it("keeps the default's promise in seeded histories", { timeout: 900_000, tags: ["release"] }, async () => {
   const output = await simulate(...ordinarySeeds, ...Object.values(seeds), ...Object.values(namedSeeds));
   // 80414 is "staged" for another reason: the cloud ignores an update.
   expect(output).toMatch(/^39 histories: \d+ equal, \d\d better, 4 named, 1 staged, 2 listed, 0 broken\.$/m);
   for (const seed of Object.values(namedSeeds)) expect(output).toContain(`${seed} named`);
 });
 
-it("hides no fault in a retry, and gives advice that works", { timeout: 600_000 }, async () => {
+it("hides no fault in the retry of an ignored update", { timeout: 600_000 }, async () => {
+  const output = await simulate("--retry", retrySeeds["an ignored update is retried"]);
+  expect(output).toMatch(/^1 histories: 1 kept, 0 listed, 0 broken\.$/m);
+});
+
+it("hides no fault in a retry, and gives advice that works", { timeout: 600_000, tags: ["release"] }, async () => {
   const output = await simulate("--retry", ...Object.values(retrySeeds));
   expect(output).toMatch(/^4 histories: 3 kept, 1 listed, 0 broken\.$/m);
 });
 
-it("makes Terraform's writes in its order with exact = true", { timeout: 600_000 }, async ({ skip }) => {
-  skip(!haveTerraform, "needs terraform");
-  const output = await simulate("--exact", ...Object.values(exactSeeds));
-  expect(output).toMatch(/^4 histories: 4 equal, 0 known, 0 listed, 0 different\.$/m);
-});
+const [firstExactSeed, ...furtherExactSeeds] = Object.values(exactSeeds);
+
+for (const { chosen, tags } of [
+  { chosen: [firstExactSeed], tags: [] },
+  { chosen: furtherExactSeeds, tags: ["release"] },
+])
+  it(`makes Terraform's writes in its order with exact = true in ${chosen}`, { timeout: 600_000, tags }, async ({
+    skip,
+  }) => {
+    skip(!haveTerraform, "needs terraform");
+    const output = await simulate("--exact", ...chosen);
+    expect(output).toContain(`${chosen.length} histories: ${chosen.length} equal, 0 known, 0 listed, 0 different.`);
+  });

@@ -18,6 +18,7 @@ import { recordOutcome } from "./outcome.mjs";
 import { nameOfCall, nodeIdOf } from "./owners.mjs";
 import { findMisreports, isNamed } from "./reports.mjs";
 import { isHarmOfStaging } from "./staging-harms.mjs";
+import { findLateDeletions } from "./starts.mjs";
 import { applyWithControl, applyWithLandform, unlimited } from "./ways.mjs";
 
 const signsOfAdditions = /only if|deferred|round/i;
@@ -45,7 +46,7 @@ export class DefaultTrial {
     const end = world.snapshot();
     this.#struck = outcome.struck;
     this.context.trouble = outcome.struck && commit.trouble;
-    const faults = [...findMisreports(outcome), ...(await this.#findDelays(outcome))];
+    const faults = [...findLateDeletions(outcome), ...findMisreports(outcome), ...(await this.#findDelays(outcome))];
     const result = faults.length > 0 ? { verdict: "broken", faults } : await this.#compare(outcome, end);
     world.restore(end);
     return { ...result, applies: outcome.applies };

@@ -1,5 +1,6 @@
 // Orders concurrent writes. An order gives each call a rank, and the waiting call with the lowest goes next.
 import { createHash } from "node:crypto";
+import { isOfCrowd } from "../../support/cloud/crowds.mjs";
 
 /** How long Terraform needs to start all the calls that it can. */
 export const terraformQuietMs = 100;
@@ -37,6 +38,7 @@ export const withSlow = (order, isSlow) => (call) => (isSlow(call) ? Number.MAX_
 /**
  * Returns a function that holds a call until it has the lowest rank, no other has arrived for `quietMs`, and the program is not busy.
  * It resolves to the calls that were waiting then, with itself first.
+ * The calls of crowds go before all, in the order of their starts. Otherwise a slow deletion would lose members with any tool.
  */
 export function createQueue(order, quietMs, isBusy = () => false) {
   const waiting = [];
@@ -50,7 +52,7 @@ export function createQueue(order, quietMs, isBusy = () => false) {
   };
   return (call) =>
     new Promise((release) => {
-      waiting.push({ call, rank: order(call), release });
+      waiting.push({ call, rank: isOfCrowd(call) ? Number.MIN_SAFE_INTEGER : order(call), release });
       clearTimeout(timer);
       timer = setTimeout(releaseNext, quietMs);
     });
@@ -61,6 +63,11 @@ export function createQueue(order, quietMs, isBusy = () => false) {
  * changes no order. It waits for provisioners too, unless a lock's process would make it wait for ever.
  */
 export function createLocalQueue(order, isLocked = false) {
+  return createQueue(order, 1, () => isLocallyBusy(isLocked));
+}
+
+/** Whether landform in this process may still start a call without another having ended. */
+export function isLocallyBusy(isLocked = false) {
   const work = isLocked ? /Req|Immediate/ : /Req|Immediate|Process/;
-  return createQueue(order, 1, () => process.getActiveResourcesInfo().some((name) => work.test(name)));
+  return process.getActiveResourcesInfo().some((name) => work.test(name));
 }

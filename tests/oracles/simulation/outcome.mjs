@@ -2,8 +2,9 @@
 //   code, error, output   the last exit code and its first error, and all that was printed
 //   exitCode              as `code`, except that `code` and `error` leave out the errors of the closing read. Those come after
 //                         the last change, so such an apply is judged as a finished one
-//   calls                 the writes. Each has the calls that were `waiting` when its turn came
+//   calls                 the writes. Each has the calls that were `waiting` when its turn came, and the number of writes with an earlier `start`
 //   before, objects       the cloud's objects at the start and at the end
+//   members               the cloud's members at the end
 //   stored                the state's resource instances
 //   excess                what the apply did beyond its plan, as sentences
 //   applies, struck       an outcome for each apply, and the call that has met the commit's trouble
@@ -20,9 +21,11 @@ const closingError = /^(Objects were lost with a|Objects differ after a replacem
 export async function recordOutcome(world, { apply, queue, trouble, strikes, recover }) {
   const applies = [];
   let writes = 0;
+  let starts = 0;
   let struck;
   world.cloud.intercept = async (call) => {
     if (!isWrite(call)) return;
+    call.start = starts++;
     call.waiting = await queue(call);
     if (trouble === undefined || applies.length > 0) return;
     if (struck && trouble.kind === "kill") throw new Error("The run was killed.");
@@ -54,7 +57,19 @@ export async function recordApply(world, apply) {
   const { code: exitCode, excess = [] } = result;
   const error = errorOf(result);
   const code = error === undefined ? 0 : exitCode;
-  return { code, exitCode, error, output: world.output, excess, calls, stored, before, objects: cloud.objects };
+  const members = Object.keys(cloud.data.members);
+  return {
+    code,
+    exitCode,
+    error,
+    output: world.output,
+    excess,
+    calls,
+    stored,
+    before,
+    objects: cloud.objects,
+    members,
+  };
 }
 
 /** Whether the last plan that was printed has deferred something. */

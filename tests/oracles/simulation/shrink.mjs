@@ -45,6 +45,7 @@ function* simplifications({ commits }) {
   const inNode = (id, change) => inEach(({ graph }) => graph.nodes.filter((node) => node.id === id).forEach(change));
   const nodes = new Map(commits.flatMap(({ graph }) => graph.nodes.map((node) => [node.id, node])).reverse());
   for (let index = commits.length - 2; index >= 0; index--) yield (all) => all.splice(index, 1);
+  yield inEach(({ graph }) => delete graph.crowds);
   for (const id of nodes.keys()) yield inEach(({ graph }) => removeNode(graph, id));
   for (const [name, value] of Object.entries(plainCommit))
     yield inEach((commit) => Object.assign(commit, { [name]: value }));

@@ -5,15 +5,16 @@
 //   named          It is worse, but landform names the object and a cure, and the cure works.
 //   staged         It is worse, but so is the control if it applies the upstream changes first.
 //   listed         It is broken, and `exceptions.mjs` says why.
-//   broken         It is worse in another way, goes beyond its plan, hides a loss, or lets an object wait for unrelated work.
-//                  Or it is listed, and has no such fault.
+//   broken         It is worse in another way, goes beyond its plan, hides a loss, lets an object wait for unrelated work,
+//                  or starts a deletion too late. Or it is listed, and has no such fault.
 //
 // With --retry, each failed or killed apply is repeated, and its advice is followed. `retry-trial.mjs` has the promises.
 //   kept           The history keeps them.
 //   listed         It breaks one, and `retry-exceptions.mjs` says why.
 //   broken         It breaks one, or it is listed and does not.
 //
-// Usage: npm run simulate -- [OPTIONS] [SEED|FIRST-LAST...]      The default is 10001-10200.
+// Usage: npm run simulate -- [OPTIONS] [SEED|FIRST-LAST...]      The default is 100001-100200.
+//                    Seeds above 100000 have blocks with more instances than places (tests/support/cloud/crowds.mjs).
 //   --exact          Compares `exact = true` with Terraform instead. A history is equal, has a known difference, is listed, or differs.
 //   --retry          Judges retries instead.
 //   --release=BIN    With --retry, the `bin/landform` of the release with which losses and refusals are compared.
@@ -55,7 +56,7 @@ const { values: options, positionals } = parseArgs({
 });
 if (options.spelling !== undefined && !(options.spelling in spellings))
   throw new Error(`The spellings are ${Object.keys(spellings).join(", ")}.`);
-const seeds = (positionals.length > 0 ? positionals : ["10001-10200"]).flatMap((range) => {
+const seeds = (positionals.length > 0 ? positionals : ["100001-100200"]).flatMap((range) => {
   if (!/^\d+(-\d+)?$/.test(range)) throw new Error(`${range} is neither a seed nor a range such as 1-500.`);
   const [first, last = first] = range.split("-").map(Number);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);

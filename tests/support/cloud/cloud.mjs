@@ -17,8 +17,8 @@ export const isAtHome = ({ scope }) => (scope ?? homeScope) === homeScope;
  * An object's `serial` stands for the data in it: only a new object gets a new one. Serials do not depend on the order of calls.
  */
 export class Cloud {
-  /** All that the cloud stores, as plain data. `edition` is what new objects get, and `settings` are for data sources. */
-  data = { objects: {}, counts: {}, settings: {}, edition: "1" };
+  /** All that the cloud stores, as plain data. `edition` is what new objects get, and `settings` are for data sources. `members` has `true` for each principal that is one. */
+  data = { objects: {}, members: {}, counts: {}, settings: {}, edition: "1" };
 
   /** Every call of a provider, in order: `{ operation, owner, id, object, error }`. `object` is the result. */
   calls = [];

@@ -1,4 +1,5 @@
 // Writes a graph of `graph.mjs` as HCL.
+import { addressOfCrowd } from "./crowds.mjs";
 import { nodeOf, typeOf } from "./graph.mjs";
 import { numberExpression, spellings } from "./spellings.mjs";
 
@@ -13,7 +14,22 @@ export function codeOf(graph) {
     );
     writer.add("", block('provider "inner"', [`${graph.inner.setting} = ${value}`]));
   }
-  return writer.finish();
+  if (graph.crowds === undefined) return writer.finish();
+  for (const crowd of graph.crowds) writer.add(crowd.module, crowdBlock(crowd));
+  const rules = graph.crowds
+    .filter(({ takes }) => takes)
+    .map((crowd) => `${block(`lifecycle "${addressOfCrowd(crowd)}"`, [`takes = "${crowd.takes}"`])}\n`);
+  return { ...writer.finish(), "landform.hcl": rules.join("") };
+}
+
+function crowdBlock({ type, label, size, prefix, createsFirst }) {
+  const index = interpolate("count.index");
+  return block(`resource "${type}" "${label}"`, [
+    `count = ${size}`,
+    `owner = "${label}[${index}]"`,
+    `principal = "${prefix}${index}"`,
+    createsFirst && block("lifecycle", ["create_before_destroy = true"]),
+  ]);
 }
 
 function block(header, lines) {

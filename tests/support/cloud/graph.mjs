@@ -7,7 +7,7 @@
 //   { kind: "lookup", node, attribute }      the same through a data source beside that resource
 //   { kind: "setting", key, node? }          a data source, with `depends_on` if it has a node
 // An object's name is made of the node's `stem`, its item of the `list` or its key, and `values.name`.
-// `variations.mjs` adds the graph's `spelling` of names, and a node's `priorities`, one for each instance.
+// `variations.mjs` adds the graph's `spelling` of names, and a node's `priorities`, one for each instance. `crowds.mjs` adds `crowds`.
 import { kinds } from "./cloud.mjs";
 
 export const literal = (text) => ({ kind: "literal", text });

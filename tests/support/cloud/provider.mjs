@@ -1,4 +1,5 @@
 import { kinds } from "./cloud.mjs";
+import { memberTypes } from "./crowds.mjs";
 import { numberFor, spellings, withPlainName, withSpelledName } from "./spellings.mjs";
 
 /** The stored arguments of an object, without `owner`. */
@@ -29,7 +30,11 @@ export function cloudProviders(sdk, cloud, spelling = "name") {
     defineProvider({
       name: "cloud",
       version: "1.0.0",
-      resources: [...objectsOf("cloud"), defineSuffix(sdk, cloud)],
+      resources: [
+        ...objectsOf("cloud"),
+        defineSuffix(sdk, cloud),
+        ...memberTypes.map((type) => defineMember(sdk, cloud, type)),
+      ],
       dataSources: [defineSetting(sdk, cloud), defineLookup(sdk, cloud)],
       ephemeralResources: [definePassword(sdk, cloud)],
     }),
@@ -105,6 +110,30 @@ function defineObject({ attr, defineResource, isUnknown }, cloud, provider, kind
       return { ...updated, size: planned.size };
     },
     delete: ({ prior }) => answer("delete", prior, () => cloud.delete(kind, withPlainName(prior))),
+  });
+}
+
+/** Adding a member twice is no error, and one deletion removes it. Neither a name nor its ID shows that two are the same. */
+function defineMember({ attr, defineResource }, cloud, type) {
+  return defineResource({
+    type,
+    schema: {
+      owner: attr.string({ required: true }),
+      principal: attr.string({ required: true, onChange: "replace" }),
+      id: attr.string({ computed: true, useStateForUnknown: true }),
+    },
+    async create({ config }) {
+      await cloud.answer({ operation: "create", owner: config.owner }, () => {
+        cloud.data.members[config.principal] = true;
+      });
+      return { ...config, id: cloud.draw(config.owner) };
+    },
+    read: ({ prior }) => (cloud.data.members[prior.principal] ? prior : undefined),
+    update: ({ planned }) => planned,
+    delete: ({ prior: { owner, id, principal } }) =>
+      cloud.answer({ operation: "delete", owner, id }, () => {
+        delete cloud.data.members[principal];
+      }),
   });
 }
 

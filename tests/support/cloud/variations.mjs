@@ -1,11 +1,13 @@
 // Gives a history of `history.mjs` what real providers have and an engine cannot see in a schema.
 import { createRandom } from "../random.mjs";
 import { homeScope } from "./cloud.mjs";
+import { addCrowds } from "./crowds.mjs";
 import { isContainer, literal } from "./graph.mjs";
 import { spellings } from "./spellings.mjs";
 
 /** Tests name seeds up to this one for what happens in them, so those stay as they are. */
 const lastPlainSeed = 10_000;
+const lastSeedWithoutCrowds = 100_000;
 
 /** The result also has the names of its `variations`. `spelling` overrides the seed's choice. */
 export function varyHistory(plain, spelling) {
@@ -17,7 +19,9 @@ export function varyHistory(plain, spelling) {
   for (const graph of graphs) graph.spelling = spelling ?? chosen;
   const names = Object.keys(variations).filter(() => isVaried && random.chance(0.35));
   for (const name of names) variations[name](graphs, random);
-  return { ...history, variations: [spelling ?? chosen, ...names] };
+  const hasCrowds = history.seed > lastSeedWithoutCrowds;
+  if (hasCrowds) addCrowds(history.commits, random);
+  return { ...history, variations: [spelling ?? chosen, ...names, ...(hasCrowds ? ["crowds"] : [])] };
 }
 
 const variations = { priorities: addPriorities, sizes: addSizes, scopes: addScopes };

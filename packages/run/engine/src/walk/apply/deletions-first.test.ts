@@ -6,9 +6,10 @@ const count = 12;
 const many = (address: string, body = "") => timed(address, 1, `count = ${count}\n ${body}`);
 const createsFirst = "lifecycle { create_before_destroy = true }";
 const moduleCall = (name: string) => `module "${name}" {\n source = "./${name}"\n}\n`;
-const source = (value: string) => timed("test_quick.source", 5, `value = "${value}"`);
+/** Its `seconds` equal its first value, so a plan cannot tell that `result` follows `value`. */
+const source = (value: string) => timed("test_quick.source", 1, `value = "${value}"`);
 const conditional = (value: string) =>
-  source(value) + timed("test_quick.follower", 1, "fixed = test_quick.source.result");
+  source(value) + timed("test_slow.follower", 1, "fixed = test_quick.source.result");
 const slowAlias = 'provider "test" {\n alias = "slow"\n seconds = 3\n}\n';
 const parent = (value: string) => timed("test_quick.parent", 1, `value = "${value}"\n ${createsFirst}`);
 /** Its objects have the arguments of those of `test_quick.old`, so each is read before that one's deletion. */
