@@ -71,7 +71,7 @@ resource "random_pet" "named" {
   separator = "~"
   length    = 1
 }
-resource "terraform_data" "policy" { input = { target = "s901-\${${name}}", action = "${action}-\${var.action}" } }
+resource "terraform_data" "policy" { input = "${action}-\${${name}}" }
 resource "terraform_data" "vault" { input = "s904-\${var.password}" }
 output "named" { value = random_pet.named.id }
 `;
@@ -83,7 +83,6 @@ output "named" { value = random_pet.named.id }
   return {
     ...story,
     steps: story.steps.map((step, index) => ({ ...step, code: step.code + added[index] })),
-    plainVariables: [...story.plainVariables, { name: "action", changes: false }],
     hasNames: true,
   };
 }
