@@ -11,6 +11,7 @@ import {
   type Value,
   withMark,
   withoutMarksDeep,
+  withStoredStrings,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, evaluate, parseExpression, type Scope } from "@landform/hcl";
@@ -27,9 +28,7 @@ import { headingsOf, readVectors, vectorsDirectory } from "./recordings.js";
 import { dumpUnmarked } from "./value-dump.js";
 
 /** By dialect and expression. */
-const failures: ExpectedFailures = {
-  'tofu: urldecode("%FF")': "A string that is not UTF-8 is refused, because a state would store other bytes",
-};
+const failures: ExpectedFailures = {};
 
 /** Expressions stand where they stood when the programs answered: line 2, column 12 of main.tf. */
 const start = { line: 2, column: 12, byte: 20 };
@@ -167,7 +166,9 @@ function describeDiagnostic({ summary, detail }: Diagnostic): string {
 
 function expectValue(value: Value, testCase: ExactObject): void {
   // The answers were read back through JSON: unknown is null there, and the sign of zero is lost.
-  const dump = value.kind === "unknown" ? null : withoutNegativeZero(dumpUnmarked(withoutMarksDeep(value).value));
+  // The recorded value is JSON, which has U+FFFD for a byte that is not UTF-8.
+  const stored = withStoredStrings(withoutMarksDeep(value).value);
+  const dump = value.kind === "unknown" ? null : withoutNegativeZero(dumpUnmarked(stored));
   expect({
     type: JSON.parse(typeToJsonText(value.type)),
     value: dump,

@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
@@ -14,12 +15,12 @@ async function reading(bytes, code) {
   return box;
 }
 
-it("refuses each use of a string that is not UTF-8", async () => {
+it("refuses a string that is not UTF-8 on each way to an object", async () => {
   const uses = [
     `input = ${content}`,
-    `input = "\${${content}}\${timestamp()}"`,
+    `input = "# \${${content}}"`,
     `input = try(${content}, "")`,
-    `input = sha256(${content})`,
+    `input = base64encode(${content})`,
     'input = lookup(data.local_file.a[0], "content")',
     "input = data.local_file.a[*].content",
     'input = join("", data.local_file.a[*].content)',
@@ -76,4 +77,44 @@ it.each([
   for (const command of ["plan -out=saved", "apply saved", "plan -detailed-exitcode"])
     expect(await box.run(command.split(" "))).toMatchObject({ code: 0 });
   expect(readFileSync(path.join(box.directory, "out"))).toEqual(bytes);
+});
+
+const binary = Buffer.from("504b0304fffe8041e2825af09f9865cc81eda080c0af656e64e2", "hex");
+
+// The digests are those of the real Terraform 1.9.8, 1.10.0 and 1.15.5, and of OpenTofu 1.11.5.
+it.each([
+  { dialect: "terraform-1.9", digest: "b9c0eea547c8c2e93ae3fa90db841621" },
+  { dialect: "terraform-1.10", digest: "9d5f9e62ed4a20b0a506b0399ed99dcf" },
+  { dialect: "tofu", digest: "b9c0eea547c8c2e93ae3fa90db841621" },
+])("hashes a binary file as $dialect does, and stores no stray byte", async ({ dialect, digest }) => {
+  const hashing = `${copy(`content = md5(${content})`)}output "whole" { value = data.local_file.a }`;
+  const box = await reading(binary, hashing);
+  const run = async (command) => {
+    const result = await box.run(command.split(" "), { dialect });
+    expect(result).toMatchObject({ code: 0 });
+    return result.stdout;
+  };
+  const texts = [await run("init"), await run("plan -json -out=saved"), await run("show -json saved")];
+  // The apply must take the bytes from the plan.
+  writeFileSync(path.join(box.directory, "in"), "other");
+  texts.push(await run("apply -json saved"), await run("show -json"));
+  expect(readFileSync(path.join(box.directory, "out"), "utf8")).toBe(digest);
+  const state = readFileSync(path.join(box.directory, "terraform.tfstate"), "utf8");
+  expect(state).toContain(String.raw`"PK\u0003\u0004\ufffd\ufffd\ufffdA\ufffd\ufffdZ\ufffd\ufffd\ufffdé\ufffd`);
+  expect([...texts, state].join("")).not.toMatch(/\\udc/i);
+  writeFileSync(path.join(box.directory, "in"), binary);
+  await run("plan -detailed-exitcode");
+});
+
+it("refuses a provisioner's string that only the apply knows", async () => {
+  const command = `self.id == "" ? "" : "echo \${${content}} > out"`;
+  const box = await reading(
+    latin1,
+    `resource "terraform_data" "a" {\n provisioner "local-exec" { command = ${command} }\n}`,
+  );
+  await box.run(["plan", "-out=saved"]);
+  expect(await box.run(["apply", "saved"])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("not valid UTF-8"),
+  });
 });

@@ -152,6 +152,8 @@ export const featureReleases = {
   verboseExpectedFailures: { terraform: "1.14" },
   /** The state omits a data source's schema-sensitive paths, and `show` hides them in a set without hiding the set. */
   unstoredSchemaSensitivity: { tofu: "1.6" },
+  /** Expressions see the bytes of a provider's string that are not UTF-8. Other releases have U+FFFD in place of each. */
+  providerStrayBytes: { terraform: "1.10" },
 } as const satisfies Readonly<Record<string, FeatureReleases>>;
 
 export type Feature = keyof typeof featureReleases;

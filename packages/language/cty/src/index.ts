@@ -14,7 +14,7 @@ export {
 } from "./functions/function.js";
 export { graphemeCount, graphemes } from "./graphemes.js";
 export { impliedTypeOfJson, valueFromJson } from "./json/decode-json.js";
-export { valueToJson } from "./json/encode-json.js";
+export { valueToExactJson, valueToJson } from "./json/encode-json.js";
 export { impliedValueFromJson } from "./json/implied-json.js";
 export { fitsJsonDepth, fitsLevels } from "./json/json-depth.js";
 export { type JsonError, jsonErrorMessage } from "./json/json-error.js";
@@ -120,7 +120,13 @@ export {
   trueValue,
   tupleValue,
 } from "./values/construct.js";
-export { damagedString, hasDamagedString, isDamagedString, stringFromBytes } from "./values/damaged-string.js";
+export {
+  damagedPaths,
+  hasDamagedString,
+  stringFromBytes,
+  withStoredStrings,
+  withStrayBytesReplaced,
+} from "./values/damaged-string.js";
 export {
   declareSensitive,
   distributeIngredients,
@@ -172,6 +178,7 @@ export { refine, refineNotNull, unknownValue } from "./values/refine.js";
 export { safePrefix } from "./values/safe-prefix.js";
 export { setValue } from "./values/set-value.js";
 export { checkLength, checkSize, joinWithinLimit, sizeOf, valueLimits } from "./values/size.js";
+export { bytesFromText, textFromBytes } from "./values/text-bytes.js";
 export {
   containsUnknown,
   type Ingredients,

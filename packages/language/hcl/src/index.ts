@@ -35,7 +35,7 @@ export { expressionError } from "./evaluate/expression-error.js";
 export { expressionValues } from "./evaluate/expression-values.js";
 export { confidentialTexts } from "./evaluate/hide-quoted-secrets.js";
 export { recorderOf, unrecorded } from "./evaluate/recorder.js";
-export { damagedStringError } from "./evaluate/refuse-damaged.js";
+export { damagedStringError, refuseDamaged } from "./evaluate/refuse-damaged.js";
 export type {
   Dialect,
   FunctionTable,

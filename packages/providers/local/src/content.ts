@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { attr } from "@landform/provider-sdk";
 
@@ -43,10 +42,4 @@ export class ContentHasher {
       content_base64sha512: sha512.toString("base64"),
     };
   }
-}
-
-/** `bytes` as text. If they are not UTF-8, it has a lone surrogate, by which the SDK knows that the string is damaged. */
-export function textOf(bytes: Buffer): string {
-  const text = bytes.toString();
-  return isUtf8(bytes) ? text : text.replace("\ufffd", "\udc80");
 }

@@ -1,6 +1,6 @@
+import { textFromBytes } from "@landform/cty";
 import { attr, defineDataSource, defineEphemeral, type Reporter, types } from "@landform/provider-sdk";
 import { located, type ProcessEnvironment, programEnvironment, runProgram } from "@landform/system";
-import { textOf } from "./content.js";
 import { findCommand } from "./find-command.js";
 
 const schema = {
@@ -90,7 +90,7 @@ async function execute(
     const detail = `${words}\n\n${shown}Command Error: ${run.stderr}\nState: ${run.failure}`;
     return error("Command Execution Failed", detail, "command");
   }
-  return { exit_code: run.exitCode, stdout: orNull(textOf(Buffer.concat(stdout))), stderr: orNull(run.stderr) };
+  return { exit_code: run.exitCode, stdout: orNull(textFromBytes(Buffer.concat(stdout))), stderr: orNull(run.stderr) };
 }
 
 function orNull(text: string): string | null {

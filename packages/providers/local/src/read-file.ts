@@ -1,8 +1,9 @@
+import { textFromBytes } from "@landform/cty";
 import { limits } from "@landform/diagnostics";
 import { attr, defineDataSource } from "@landform/provider-sdk";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
 import { readWithin } from "@landform/system";
-import { ContentHasher, contentHashes, textOf } from "./content.js";
+import { ContentHasher, contentHashes } from "./content.js";
 import { located } from "./paths.js";
 
 /** `local_file` and `local_sensitive_file` as data sources; relative paths start at `directory`. */
@@ -26,7 +27,7 @@ export function defineFileDataSource(type: string, isSensitive: boolean, directo
         const content = await readWithin(located(directory, config.filename), limits.stateBytes);
         return {
           ...config,
-          content: textOf(content),
+          content: textFromBytes(content),
           content_base64: content.toString("base64"),
           ...new ContentHasher().add(content).finish(),
         };

@@ -8,6 +8,7 @@ import {
   formatValue,
   type LocalNames,
   quoteText,
+  refuseDamaged,
   type Scope,
   traversalsIn,
   walkExpressions,
@@ -99,6 +100,7 @@ function expressionText(whole: Expression, { scope, source, diags, iterator }: A
     if (!isReplaceable || traversalsIn(part).some(({ root }) => isKept(root))) return;
     const problems = new DiagnosticList();
     const value = withoutMarksDeep(evaluate(part, scope, problems)).value;
+    refuseDamaged(value, range, diags);
     if (!problems.hasErrors && isWhollyKnown(value)) replacements.push({ range, text: formatValue(value) });
     else if (kind === "traversal" && !tolerant.some((each) => contains(each, range))) problems.addTo(diags);
   });

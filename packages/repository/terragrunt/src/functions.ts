@@ -25,7 +25,7 @@ import type { Answer } from "./evaluation.js";
 import { markGlobAsRead } from "./mark-glob.js";
 import { deepMergeFunction } from "./merge-configs.js";
 import { notingUnknownPaths } from "./path-functions.js";
-import { decryptFile, runCommand, valueOfText } from "./program-functions.js";
+import { decryptFile, runCommand } from "./program-functions.js";
 import { defaultRetryableErrors } from "./retryable-errors.js";
 import type { UnitScope } from "./unit-scope.js";
 
@@ -126,7 +126,7 @@ function defineFunction([least, most, compute]: Definition, caller: Caller): Cty
 
 function resultValue(result: Result): Value | FunctionError {
   if (result === undefined) return dynamicUnknown;
-  if (typeof result === "string") return valueOfText(result);
+  if (typeof result === "string") return stringValue(result);
   if ("problem" in result) return functionError(result.problem);
   return "kind" in result
     ? result

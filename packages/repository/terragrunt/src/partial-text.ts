@@ -1,4 +1,4 @@
-import { asString, convert, isConversionError, string, withoutMarks } from "@landform/cty";
+import { asString, convert, hasDamagedString, isConversionError, string, withoutMarks } from "@landform/cty";
 import { DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { type Expression, evaluate, parseConfig, type Scope, tokensIn } from "@landform/hcl";
 
@@ -35,7 +35,8 @@ export function partialText(template: Expression, scope: Scope): PartialText | u
 function knownText(expression: Expression, scope: Scope): string | undefined {
   const problems = new DiagnosticList();
   const value = convert(withoutMarks(evaluate(expression, scope, problems)).value, string);
-  return problems.hasErrors || isConversionError(value) || value.kind !== "known" ? undefined : asString(value);
+  if (problems.hasErrors || isConversionError(value) || value.kind !== "known") return undefined;
+  return hasDamagedString(value) ? undefined : asString(value);
 }
 
 /** Turn the references that have landed in strings into interpolations. Undefined if the result does not parse. */

@@ -1,7 +1,6 @@
-import { isUtf8 } from "node:buffer";
 import { statSync } from "node:fs";
 import path from "node:path";
-import { damagedString, stringValue, type Value, withMarks } from "@landform/cty";
+import { stringValue, textFromBytes, type Value, withMarks } from "@landform/cty";
 import { findProgram, runProgram } from "@landform/system";
 import type { Answer, Evaluation } from "./evaluation.js";
 import { decryptedMarks } from "./noting-secrets.js";
@@ -25,7 +24,7 @@ export function runCommand(evaluation: Evaluation, directory: string, given: rea
   const run = async (): Promise<Answer> => {
     const answer = await programOutputOf(evaluation, directory, program, args);
     if (typeof answer !== "string") return { ...answer, unitFile };
-    if (!isQuiet) evaluation.onOutput?.(answer);
+    if (!isQuiet) evaluation.onOutput?.(answer.toWellFormed());
     return answer.replace(/\n$/, "");
   };
   const key = ["run_cmd", isGlobal ? "" : directory, program, args];
@@ -51,7 +50,7 @@ export function decryptFile(evaluation: Evaluation, file: string): Value | Answe
     programOutputOf(evaluation, path.dirname(file), "sops", ["--decrypt", file]),
   );
   if (typeof answer !== "string") return answer;
-  const text = withMarks(valueOfText(answer), decryptedMarks);
+  const text = withMarks(stringValue(answer), decryptedMarks);
   evaluation.noteSecret(text);
   return text;
 }
@@ -78,11 +77,5 @@ async function programOutputOf(
   if (result.failure !== undefined)
     return { problem: `${program} failed (${result.failure}): ${result.stderr.trim()}` };
   onOutput?.(result.stderr);
-  const output = Buffer.concat(chunks);
-  return isUtf8(output) ? output.toString() : output.toString().replace("\ufffd", "\udc80");
-}
-
-/** A lone surrogate stands for a program's bytes that are not UTF-8. Such a string is damaged, so using it fails. */
-export function valueOfText(text: string): Value {
-  return text.isWellFormed() ? stringValue(text) : damagedString(text.toWellFormed());
+  return textFromBytes(Buffer.concat(chunks));
 }

@@ -14,6 +14,7 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import type { Diagnostic, DiagnosticList, DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { refuseDamaged } from "@landform/hcl";
 import type { Field } from "./language.js";
 
 /** The evaluated arguments of one block, without those that are null. */
@@ -35,6 +36,7 @@ export function reportNotKnown(what: string, range: SourceRange | undefined, dia
 
 /** Convert an argument to its field's type. Unknown after errors. */
 export function checkField(name: string, given: Value, field: Field, range: SourceRange, diags: DiagnosticSink): Value {
+  if (refuseDamaged(given, range, diags)) return dynamicUnknown;
   const value = field.type.kind === "dynamic" ? given : convert(withoutMarksDeep(given).value, field.type);
   const fail = (wanted: string): Value => {
     diags.add(unitError("Unsuitable value", `"${name}" must be ${wanted}.`, range));

@@ -22,7 +22,7 @@ export function valueJson(value: Value): Json | undefined {
   if (value.kind === "null") return null;
   switch (value.type.kind) {
     case "string":
-      return asString(value);
+      return asString(value).toWellFormed();
     case "bool":
       return asBool(value);
     case "number":

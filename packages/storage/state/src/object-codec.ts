@@ -2,6 +2,7 @@ import {
   compareStrings,
   concealedPaths,
   containsUnknown,
+  hasDamagedString,
   jsonErrorMessage,
   markAtPaths,
   nullValue,
@@ -11,6 +12,7 @@ import {
   transformValue,
   type Value,
   valueFromJson,
+  valueToExactJson,
   valueToJson,
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
@@ -70,15 +72,18 @@ export function encodeObject(object: DecodedObject, schemas: ObjectSchemas): Sto
   const { status, identity } = object;
   invariant(status !== "planned", "an object that is only planned is never stored");
   const { value, paths } = withoutMarksDeepWithPaths(object.value);
-  const attributesJson = valueToJson(unknownAsNull(value), impliedType(schemas.schema.block));
+  const [known, type] = [unknownAsNull(value), impliedType(schemas.schema.block)];
+  const attributesJson = valueToJson(known, type);
   if (typeof attributesJson !== "string") return objectError(jsonErrorMessage(attributesJson));
   const identityParts = identity?.kind === "known" ? encodeIdentity(identity, schemas.identity) : undefined;
   if (identityParts !== undefined && "kind" in identityParts) return identityParts;
+  const exactJson = hasDamagedString(known) ? valueToExactJson(known, type) : undefined;
   const concealed = concealedPaths(object.value);
   return {
     status,
     schemaVersion: schemas.schema.version,
     attributesJson,
+    ...(typeof exactJson === "string" && { exactJson }),
     sensitivePaths: paths.filter(({ marks }) => marks.has("sensitive")).map(({ path }) => path),
     ...(concealed.length > 0 && { concealed }),
     private: object.private,

@@ -49,6 +49,8 @@ export interface StoredObject {
   readonly status: "ready" | "tainted";
   readonly schemaVersion: number;
   readonly attributesJson?: string;
+  /** The attributes with their bytes that are not UTF-8, if they have any. A saved plan has this, but a state never. */
+  readonly exactJson?: string;
   /** Only in objects read from very old states. */
   readonly attributesFlat?: Readonly<Record<string, string>>;
   readonly sensitivePaths: readonly Path[];

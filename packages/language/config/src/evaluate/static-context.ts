@@ -18,6 +18,7 @@ import {
   expressionError,
   justAttributes,
   missingItemRange,
+  refuseDamaged,
 } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { withStaticValueNotes } from "../decode/unsupported-features.js";
@@ -84,7 +85,7 @@ export class StaticContext implements CallEvaluator {
     const { dialect } = this.#surroundings;
     if (!hasFeature(dialect, feature))
       return evaluate(expression, undefined, withStaticValueNotes(feature, dialect, diags));
-    return this.#evaluate(expression, { subject: this.inModule(subject), range }, diags);
+    return this.#evaluateSetting(expression, { subject: this.inModule(subject), range }, diags);
   }
 
   /** As `evaluate`, in both languages as in OpenTofu, with more names to refer to. `undefined` when it failed. */
@@ -95,7 +96,12 @@ export class StaticContext implements CallEvaluator {
     range: SourceRange,
     diags: DiagnosticSink,
   ): Value | undefined {
-    return this.#evaluate(expression, { subject: this.inModule(subject), range, names }, diags);
+    return this.#evaluateSetting(expression, { subject: this.inModule(subject), range, names }, diags);
+  }
+
+  #evaluateSetting(expression: Expression, frame: Frame, diags: DiagnosticSink): Value | undefined {
+    const value = this.#evaluate(expression, frame, diags);
+    return value && refuseDamaged(value, expression.range, diags) ? undefined : value;
   }
 
   /** OpenTofu: report what is wrong with the `for_each` of a provider configuration. */

@@ -11,6 +11,8 @@ export interface CtyFunction {
   readonly returnType: (args: readonly Value[]) => Type | FunctionError;
   /** Compute a result of `returnType`. The arguments are already converted, and satisfy the parameters' flags. */
   readonly call: (args: readonly Value[], returnType: Type) => Value | FunctionError;
+  /** The arguments may have damaged strings: the function hashes their bytes, or its result is damaged wherever it has them. */
+  readonly allowDamaged?: boolean;
   /** For a function that renders a template: the result if its variables keep their marks, which shows where they go. */
   readonly renderWithMarks?: ((args: readonly Value[]) => Value | FunctionError) | undefined;
   /** Says what is probably a mistake in known arguments: a warning if the call succeeds, else a note on its error. */

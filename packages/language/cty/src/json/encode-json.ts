@@ -9,7 +9,7 @@ import type { Type } from "../types/type.js";
 import { boolRaw, elementsRaw, entriesRaw, numberRaw, textRaw } from "../values/raw.js";
 import type { KnownValue, Value } from "../values/value.js";
 import { type JsonError, jsonError, jsonErrorWithin } from "./json-error.js";
-import { jsonString } from "./json-string.js";
+import { exactJsonString, jsonString } from "./json-string.js";
 import { typeToJsonText } from "./type-json.js";
 
 /**
@@ -17,14 +17,24 @@ import { typeToJsonText } from "./type-json.js";
  * values and infinities have no JSON form. `value` is converted where it is not of `type`.
  */
 export function valueToJson(value: Value, type: Type): string | JsonError {
+  return encode(value, type, jsonString);
+}
+
+/** Like `valueToJson`, but `valueFromJson` reads damaged strings back as they were. The text itself is then not UTF-8. */
+export function valueToExactJson(value: Value, type: Type): string | JsonError {
+  return encode(value, type, exactJsonString);
+}
+
+function encode(value: Value, type: Type, quote: Output["quote"]): string | JsonError {
   const fitting = conforms(value.type, type) ? value : convert(value, type);
   if (isConversionError(fitting)) return { kind: "jsonError", path: fitting.path, message: fitting.message };
-  const output = { text: "" };
+  const output = { text: "", quote };
   return write(output, fitting, type) ?? output.text;
 }
 
 interface Output {
   text: string;
+  readonly quote: (text: string) => string;
 }
 
 function write(output: Output, value: Value, type: Type): JsonError | undefined {
@@ -37,7 +47,7 @@ function write(output: Output, value: Value, type: Type): JsonError | undefined 
   }
   switch (type.kind) {
     case "string":
-      output.text += jsonString(textRaw(value));
+      output.text += output.quote(textRaw(value));
       return undefined;
     case "number":
       return writeNumber(output, value);

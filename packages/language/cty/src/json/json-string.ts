@@ -18,6 +18,11 @@ export function jsonString(text: string): string {
   return differsInGo.test(text) ? `"${text.replace(escapes, escapeCharacter)}"` : JSON.stringify(text);
 }
 
+/** `text` as a JSON string in which lone surrogates stay, without an escape. */
+export function exactJsonString(text: string): string {
+  return `"${text.replace(/["\\\u0000-\u001f]/g, escapeCharacter)}"`;
+}
+
 function escapeCharacter(character: string): string {
   if (character.length === 2) return character;
   const code = character.charCodeAt(0);

@@ -36,7 +36,6 @@ const number = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
 const stringPart = /[^"\\\u0000-\u001f]+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4}/y;
 const partialEscape = /\\(?:u[0-9a-fA-F]*)?/y;
 const notPlain = /[\\\u0000-\u001f]/;
-const loneSurrogates = /[\ud800-\udfff]/gu;
 const nullNode: JsonNode = { kind: "null" };
 const trueNode: JsonNode = { kind: "bool", value: true };
 const falseNode: JsonNode = { kind: "bool", value: false };
@@ -213,7 +212,8 @@ function decodeString(literal: string): string | undefined {
   if (!notPlain.test(literal)) return literal.slice(1, -1);
   try {
     const text: string = JSON.parse(literal);
-    return text.replace(loneSurrogates, "\ufffd");
+    // The escape of a lone surrogate reads as U+FFFD, as in Go. One without an escape belongs to a damaged string.
+    return literal.isWellFormed() ? text.toWellFormed() : text;
   } catch {
     return undefined;
   }

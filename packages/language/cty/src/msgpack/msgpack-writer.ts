@@ -1,3 +1,5 @@
+import { bytesFromText } from "../values/text-bytes.js";
+
 const encoder = new TextEncoder();
 
 /** Appends MessagePack to a buffer that grows. Integers take the shortest form. */
@@ -104,7 +106,7 @@ export class MsgpackWriter {
     const guessed = stringHeaderLength(text.length);
     this.#reserve(guessed + text.length * 3 + 4);
     const start = this.#length;
-    const { written } = encoder.encodeInto(text, this.#bytes.subarray(start + guessed));
+    const written = encodeInto(text, this.#bytes.subarray(start + guessed));
     const header = stringHeaderLength(written);
     if (header !== guessed) this.#bytes.copyWithin(start + header, start + guessed, start + guessed + written);
     if (header === 1) this.#bytes[start] = 0xa0 | written;
@@ -164,4 +166,12 @@ function stringHeaderLength(byteLength: number): number {
   if (byteLength <= 31) return 1;
   if (byteLength <= 0xff) return 2;
   return byteLength <= 0xffff ? 3 : 5;
+}
+
+/** Returns the number of bytes. A provider gets its own stray bytes back, and a saved plan keeps them. */
+function encodeInto(text: string, target: Uint8Array): number {
+  if (text.isWellFormed()) return encoder.encodeInto(text, target).written;
+  const bytes = bytesFromText(text);
+  target.set(bytes);
+  return bytes.length;
 }

@@ -6,6 +6,7 @@ import { isWhollyKnown } from "../values/inspect.js";
 import { orderText } from "../values/order-text.js";
 import { isDefinitelyNotNull, mayBe } from "../values/range.js";
 import { boolRaw, capsuleRaw, elementsRaw, entriesRaw, numberRaw, textRaw } from "../values/raw.js";
+import { textsEqual } from "../values/text-bytes.js";
 import { containsUnknown, type KnownValue, type UnknownValue, type Value } from "../values/value.js";
 
 /**
@@ -33,7 +34,7 @@ function knownsEqual(a: KnownValue, b: KnownValue): boolean | undefined {
   }
   switch (a.type.kind) {
     case "string":
-      return textRaw(a) === textRaw(b);
+      return textsEqual(textRaw(a), textRaw(b));
     case "bool":
       return boolRaw(a) === boolRaw(b);
     case "number":

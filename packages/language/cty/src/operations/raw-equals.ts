@@ -3,6 +3,7 @@ import { numbersEqual } from "../number/number-text.js";
 import { typesEqual } from "../types/type.js";
 import { marksEqual } from "../values/marks.js";
 import { boolRaw, capsuleRaw, elementsRaw, entriesRaw, numberRaw, textRaw } from "../values/raw.js";
+import { textsEqual } from "../values/text-bytes.js";
 import { containsDamage, type KnownValue, type NumberBound, type Refinement, type Value } from "../values/value.js";
 
 /** Are two values the same in everything: type, what is known, marks? Unknowns are, where their refinements agree. */
@@ -30,7 +31,7 @@ function contentEquals(a: Value, b: Value): boolean {
 function rawsEqual(a: KnownValue, b: KnownValue): boolean {
   switch (a.type.kind) {
     case "string":
-      return textRaw(a) === textRaw(b);
+      return textsEqual(textRaw(a), textRaw(b));
     case "bool":
       return boolRaw(a) === boolRaw(b);
     case "number":

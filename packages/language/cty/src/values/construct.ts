@@ -19,6 +19,7 @@ import {
 } from "../types/type.js";
 import { unionMarks } from "./marks.js";
 import {
+  containsDamage,
   containsMarks,
   containsUnknown,
   innerFlags,
@@ -33,9 +34,11 @@ import {
   type Value,
 } from "./value.js";
 
-/** Text, normalised to NFC. */
+/** Text, normalised to NFC. It is damaged if it has a lone surrogate. */
 export function stringValue(text: string): KnownValue {
-  return primitive(string, normalizeString(text));
+  if (ascii.test(text)) return primitive(string, text);
+  const value = primitive(string, text.normalize("NFC"));
+  return text.isWellFormed() ? value : { ...value, inner: containsDamage };
 }
 
 const ascii = /^[\x00-\x7f]*$/;
@@ -96,9 +99,9 @@ function innerBits(raw: Raw): number {
       size += (own >> sizeShift) + 1;
     }
   } else if (raw instanceof Map) {
-    raw.forEach((element) => {
+    raw.forEach((element, key) => {
       const own = bitsOf(element);
-      bits |= own;
+      bits |= key.isWellFormed() ? own : own | containsDamage;
       size += (own >> sizeShift) + 1;
     });
   }

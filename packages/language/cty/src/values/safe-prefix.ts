@@ -6,6 +6,8 @@ import { normalizeString } from "./construct.js";
  * what follows is left off. In NFC.
  */
 export function safePrefix(text: string): string {
+  // Providers reject a prefix that is not UTF-8.
+  if (!text.isWellFormed()) return "";
   const normalized = normalizeString(text);
   const stable = withoutComposable(normalized);
   if (stable.length < normalized.length) return stable;

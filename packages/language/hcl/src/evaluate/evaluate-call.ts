@@ -41,9 +41,6 @@ interface Call {
   readonly isRefused?: boolean;
 }
 
-/** Other functions, such as `merge` and `lookup`, pass the parts of a collection on or leave them out. */
-const makesTextOfParts = /^(?:core::)?(?:jsonencode|yamlencode|join|format|formatlist)$|^provider::/;
-
 const suspiciousInput = { kind: "suspiciousInput" } as const;
 
 export function evaluateCall(
@@ -62,7 +59,7 @@ export function evaluateCall(
   if (written === undefined || !hasRightCount(call, written)) return dynamicUnknown;
   const args = written.map((argument, index) => argumentValue(call, argument, parameterAt(callee, index)));
   if (diags.errorCount > errorsBefore) return dynamicUnknown;
-  if (args.some(hasDamagedString) && makesTextOfParts.test(expression.name)) {
+  if (callee.allowDamaged !== true && args.some(hasDamagedString)) {
     diags.add(damagedStringError(expression.range));
     return dynamicUnknown;
   }
@@ -70,7 +67,7 @@ export function evaluateCall(
   const advised = callee.advise?.(args);
   const advice = advised === undefined ? undefined : hideQuotedSecrets(advised, args);
   if (isFunctionError(result)) {
-    const error = { ...result, message: hideQuotedSecrets(result.message, args) };
+    const error = { ...result, message: hideQuotedSecrets(result.message, args).toWellFormed() };
     if (error.isRefusal === true) reportFailure({ ...call, isRefused: true }, written, error);
     else if (error.note !== undefined)
       reportFailure({ ...call, diags: notingSink(diags, () => error.note) }, written, error);

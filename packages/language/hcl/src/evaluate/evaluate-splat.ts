@@ -23,7 +23,6 @@ import { evaluateNode } from "./evaluate.js";
 import { orReported, takeLiteral } from "./evaluate-reference.js";
 import { droppingSink, type EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
-import { refuseDamaged } from "./refuse-damaged.js";
 import type { Scope } from "./scope.js";
 import { indexStep } from "./take-step.js";
 
@@ -160,7 +159,7 @@ function takeEach(node: Splat, element: Value, scope: Scope | undefined, diags: 
     value = takeSplatStep(node, range, value, step, scope, diags);
     range = span(range, rangeOfStep(step));
   }
-  return refuseDamaged(value, node.owner, diags);
+  return value;
 }
 
 function takeSplatStep(

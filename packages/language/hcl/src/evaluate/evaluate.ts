@@ -13,7 +13,6 @@ import { evaluateScoped } from "./evaluate-scoped.js";
 import { evaluateSplat } from "./evaluate-splat.js";
 import { evaluateTemplate, evaluateTemplateFor } from "./evaluate-template.js";
 import { type EvaluationSink, evaluationSink } from "./evaluation-sink.js";
-import { refuseDamaged } from "./refuse-damaged.js";
 import type { Scope } from "./scope.js";
 import { asRefinedAsRelease } from "./unrefined.js";
 
@@ -59,11 +58,11 @@ export function evaluateNode(expression: Expression, scope: Scope | undefined, d
     case "traversal":
     case "relativeTraversal":
     case "index":
-      return asRefinedAsRelease(refuseDamaged(evaluateReference(expression, scope, diags), expression, diags), scope);
+      return asRefinedAsRelease(evaluateReference(expression, scope, diags), scope);
     case "splat":
       return evaluateSplat(expression, scope, diags);
     case "call":
-      return asRefinedAsRelease(refuseDamaged(evaluateCall(expression, scope, diags), expression, diags), scope);
+      return asRefinedAsRelease(evaluateCall(expression, scope, diags), scope);
     case "conditional":
       return asRefinedAsRelease(evaluateConditional(expression, scope, diags), scope);
     case "binary":

@@ -1,6 +1,7 @@
 import {
   argumentError,
   asString,
+  bytesFromText,
   type CtyFunction,
   functionError,
   number,
@@ -33,7 +34,7 @@ export function hashFunction(description: string, hash: (bytes: Uint8Array) => s
     description,
     parameters: [anyString],
     returns: string,
-    call: (args) => stringValue(hash(utf8Bytes(asString(argument(args, 0))))),
+    call: (args) => stringValue(hash(bytesFromText(asString(argument(args, 0))))),
   });
 }
 
@@ -59,9 +60,11 @@ export function uuidv5Function(crypto: CryptoAccess): CtyFunction {
       const namespace = namespaceUuid(name);
       if (typeof namespace === "string")
         return functionError(`the namespace "${name}" is not dns, url, oid, x500 or a UUID (${namespace})`);
-      const id = crypto
-        .hash("sha1", Uint8Array.of(...namespace, ...utf8Bytes(asString(argument(args, 1)))))
-        .slice(0, 16);
+      const nameBytes = bytesFromText(asString(argument(args, 1)));
+      const bytes = new Uint8Array(namespace.length + nameBytes.length);
+      bytes.set(namespace);
+      bytes.set(nameBytes, namespace.length);
+      const id = crypto.hash("sha1", bytes).slice(0, 16);
       id[6] = ((id[6] ?? 0) & 0x0f) | 0x50;
       id[8] = ((id[8] ?? 0) & 0x3f) | 0x80;
       return stringValue(formatUuid(id));

@@ -11,6 +11,7 @@ import {
   functionError,
   graphemeCount,
   graphemes,
+  hasDamagedString,
   isConversionError,
   isInteger,
   isKnown,
@@ -22,6 +23,7 @@ import {
   type Value,
   valueToJson,
 } from "@landform/cty";
+import { damageRefusal } from "./damaged-arguments.js";
 import { isError } from "./define.js";
 import { type FormatFlags, formatFloat, formatGeneral, formatInteger } from "./format-number.js";
 
@@ -120,6 +122,7 @@ function formatVerb(verb: Verb, args: readonly Value[], format: string): string 
     const result = convert(value, type);
     return isConversionError(result) ? unsupported(conversionErrorMessage(result)) : result;
   };
+  if (hasDamagedString(value) && writesJson(verb, value)) return damageRefusal(`the value of ${jsonString(verb.raw)}`);
   switch (verb.letter) {
     case "v":
       return formatAsIs(value, verb.flags, unsupported);
@@ -153,6 +156,10 @@ function formatVerb(verb: Verb, args: readonly Value[], format: string): string 
     default:
       return functionError(`unsupported format verb '${verb.letter}' in ${jsonString(verb.raw)} at offset ${offset()}`);
   }
+}
+
+function writesJson({ letter, flags }: Verb, { type }: Value): boolean {
+  return letter === "q" || (letter === "v" && (flags.sharp || type.kind !== "string"));
 }
 
 function formatAsIs(

@@ -99,7 +99,9 @@ export function formatlistFunction(dialect: Dialect): CtyFunction {
       for (let row = 0; row < (length ?? 1); row++) {
         const text = formatRow(format, rowOf(values, columns, row));
         if (isError(text)) {
-          return values.length === 0 ? text : functionError(`for element ${row}, ${text.message}`);
+          return values.length === 0
+            ? text
+            : { ...functionError(`for element ${row}, ${text.message}`), ...(text.isRefusal && { isRefusal: true }) };
         }
         totalLength += isKnown(text) ? asString(text).length : 0;
         checkLength(totalLength);

@@ -1,6 +1,7 @@
 import type { CtyFunction } from "@landform/cty";
 import { toolOf, withoutLowerBound } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
+import { withDamagedArguments } from "./damaged-arguments.js";
 import { planTimestampFunction } from "./datetime.js";
 import type { FunctionContext, FunctionOptions } from "./function-context.js";
 import {
@@ -34,7 +35,8 @@ export function functionTable(options: FunctionOptions): FunctionTable {
       if (known !== undefined) return known;
       const entry = lists.findLast((list) => Object.hasOwn(list, baseName))?.[baseName];
       if (entry === undefined) return undefined;
-      const plain = typeof entry === "function" ? entry({ ...context, dialect: followed }) : entry;
+      const listed = typeof entry === "function" ? entry({ ...context, dialect: followed }) : entry;
+      const plain = withDamagedArguments(baseName, listed);
       const advise = options.advice?.get(baseName);
       const fn = advise === undefined ? plain : { ...plain, advise };
       made.set(baseName, fn);

@@ -6,6 +6,7 @@ import {
   dynamic,
   type FunctionError,
   functionError,
+  hasDamagedString,
   isConversionError,
   isFunctionError,
   isKnown,
@@ -19,6 +20,7 @@ import {
 import { DiagnosticList } from "@landform/diagnostics";
 import { toolOf } from "@landform/dialect";
 import { type Expression, evaluate, expressionClosureOf, expressionClosureType } from "@landform/hcl";
+import { damageRefusal } from "./damaged-arguments.js";
 import { argument, defineFunction, isError } from "./define.js";
 import { readTemplate, renderTemplate } from "./render-template.js";
 import { refusals, replacing, type StringTemplateContext, traceable, varsParameter } from "./templates.js";
@@ -39,6 +41,7 @@ function templatestringOfText(context: StringTemplateContext): CtyFunction {
     mayBeNull: true,
     returns: dynamic,
     call(args) {
+      if (hasDamagedString(argument(args, 0))) return damageRefusal("the template");
       const template = readTemplate(asString(argument(args, 0)), "NoFileNeeded");
       if (isError(template)) return template;
       const vars = argument(args, 1);
@@ -71,6 +74,7 @@ function templatestringOfReference(context: StringTemplateContext): CtyFunction 
       if (!isKnown(text) || text.type.kind !== "string") {
         return argumentError(0, "the template is not a string");
       }
+      if (hasDamagedString(text)) return damageRefusal("the template");
       return renderReferenced(context, asString(text), text.marks, argument(args, 1));
     },
   });

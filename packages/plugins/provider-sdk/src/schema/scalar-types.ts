@@ -4,7 +4,6 @@ import {
   asString,
   bool,
   boolValue,
-  damagedString,
   dynamic,
   formatNumberBriefly,
   isInteger,
@@ -25,7 +24,7 @@ import { describeInput, encodeProblem, type ValueType } from "./value-type.js";
 export const stringType: ValueType<string> = {
   type: string,
   decode: asString,
-  encode: (input) => (typeof input === "string" ? encodeString(input) : wrongInput("a string", input)),
+  encode: (input) => (typeof input === "string" ? stringValue(input) : wrongInput("a string", input)),
 };
 
 export const boolType: ValueType<boolean> = {
@@ -135,9 +134,4 @@ function checkWhole(value: Value, least: bigint, greatest: bigint, bits: number)
 
 function isValue(input: unknown): input is Value {
   return typeof input === "object" && input !== null && "kind" in input && "type" in input && "marks" in input;
-}
-
-/** UTF-8 has no lone surrogates, so a string with one is damaged. */
-function encodeString(text: string): Value {
-  return text.isWellFormed() ? stringValue(text) : damagedString(text.toWellFormed());
 }

@@ -20,7 +20,14 @@ const provisioner = (command, when = "create") => `provisioner "local-exec" {\nw
 it.each([
   "name = var.files[0].text",
   'name = try(var.files[0].text, "")',
+  'name = "a ${upper(var.files[0].text)}"',
+  "name = base64encode(var.files[0].text)",
   "value = var.files",
+  "value = { (var.files[0].text) = 1 }",
+  "for_each = toset(var.files[*].text)",
+  'connection { host = var.files[0].text }\nprovisioner "local-exec" { command = "true" }',
+  provisioner('"echo ${self.id} ${trimspace(var.files[0].text)}"'),
+  provisioner("base64encode(var.files[0].text)"),
   "value = { deep = [var.files[0]] }",
   provisioner("var.files[0].text"),
   provisioner('"echo ${upper(var.files[0].text)} ${var.files[0].text}"'),
@@ -36,6 +43,9 @@ it.each([
 it.each([
   "name = var.files[0].name",
   "value = var.files[*].name",
+  "value = length(var.files[0].text)",
+  "for_each = { a = var.files[0].text }\nvalue = length(each.value)",
+  provisioner('"echo ${self.id} ${length(var.files[0].text)}"'),
   provisioner('lookup(var.files[0], "name")'),
   provisioner('"echo ${self.id} ${var.files[0].name}"'),
   // The apply may write this file before the provisioner runs.
@@ -47,15 +57,28 @@ it.each([
 
 // Another function, such as `file`, may only work once the apply has begun.
 it.each([
-  { command: "upper(var.name)", want: [] },
-  { command: '"echo ${upper(var.name)}"', want: [] },
-  { command: "[for each in var.names : upper(each)][0]", want: [] },
-  { command: 'lookup(var.names, "a")', want: ["lookup"] },
-  { command: 'lookup(var.names, "a")', when: "destroy", want: [] },
+  { command: '"echo ${upper(var.name)}"', want: ["upper"] },
+  { command: '"${upper(file(var.name))} ${lower(var.name)}"', want: ["lower"] },
+  { command: "core::templatefile(var.name, {})", want: [] },
+  { command: "provider::test::run(var.name)", want: [] },
+  { command: "upper(var.name)", when: "destroy", want: [] },
 ])("the check of a provisioner with $command calls $want", ({ command, when = "create", want }) => {
   const functions = { get: vi.fn(), names: () => [] };
-  const scope = { functions, variables: new Map([["var", valueOfData({ name: "a", names: { a: "a" } })]]) };
+  const scope = { functions, variables: new Map([["var", valueOfData({ name: "a" })]]) };
   const body = parseConfig(`command = ${command}`, "main.tf").value;
-  checkProvisionersForDamage([{ body, when }], scope, new DiagnosticList());
+  checkProvisionersForDamage({ provisioners: [{ body, when }] }, scope, new DiagnosticList());
   expect(functions.get.mock.calls.map(([name]) => name)).toEqual(want);
+});
+
+const whole = { content: file.text, content_base64: "TfxuY2hlbg==" };
+
+it.each([
+  { value: "var.file.content", want: 1 },
+  { value: "{ content = var.file.content }", want: 1 },
+  { value: "[var.file]", want: 0 },
+  { value: "length(var.file.content)", want: 0 },
+])("a root output of $value has $want errors", async ({ value, want }) => {
+  const inputs = { variables: new Map([["file", { value: valueOfData(whole), source: "call" }]]) };
+  const text = await planned(`variable "file" {}\noutput "a" { value = ${value} }`, inputs);
+  expect(text.match(/^error: .*/gm) ?? []).toEqual(Array(want).fill(expect.stringContaining("not valid UTF-8")));
 });

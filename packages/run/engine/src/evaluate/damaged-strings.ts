@@ -1,51 +1,74 @@
-// The evaluator refuses an expression that yields a damaged string. These checks cover the uses that it does not see.
+// Expressions may read and hash a string that is not UTF-8. These checks refuse it where it would reach an object.
 import { expressionsInBody } from "@landform/analysis";
-import type { ProvisionerConfig } from "@landform/config";
-import { hasDamagedString, isDamagedString, type Value, walkValue } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, memoize } from "@landform/diagnostics";
-import { type Body, damagedStringError, type Expression, evaluate, type Scope, walkExpressions } from "@landform/hcl";
+import type { ResourceConfig } from "@landform/config";
+import { applyPath, attributeStep, damagedPaths, hasDamagedString, type Path, type Value } from "@landform/cty";
+import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import {
+  type Body,
+  damagedStringError,
+  type Expression,
+  evaluate,
+  refuseDamaged,
+  type Scope,
+  walkExpressions,
+} from "@landform/hcl";
 import { rangeAtPath } from "./range-at-path.js";
 
-/** Report the damaged strings that have reached the arguments of `body` as parts of a collection. */
+/** Report the damaged strings in `value`, which has the arguments of `body`. */
 export function checkArgumentsForDamage(value: Value, body: Body, diags: DiagnosticSink): void {
   if (!hasDamagedString(value)) return;
-  walkValue(value, (path, part) => {
-    if (isDamagedString(part)) diags.add(damagedStringError(rangeAtPath(body, path)));
-    return hasDamagedString(part);
-  });
+  for (const path of damagedPaths(value)) diags.add(damagedStringError(rangeAtPath(body, path)));
 }
 
 /**
- * Report the first damaged string that provisioners use. The plan has to do that, because the apply reads the values of data
- * sources from the state, where the damage does not show.
+ * Report a root output whose readers would get replaced bytes, and return whether it is one. An attribute passes if its object
+ * has the same data in Base64, so that a whole `local_file` can be an output.
+ */
+export function refuseDamagedOutput(value: Value, range: SourceRange, diags: DiagnosticSink): boolean {
+  if (!hasDamagedString(value) || damagedPaths(value).every((path) => hasBase64Twin(value, path))) return false;
+  diags.add(damagedStringError(range));
+  return true;
+}
+
+function hasBase64Twin(value: Value, path: Path): boolean {
+  const last = path.at(-1);
+  if (last?.kind !== "attribute") return false;
+  return applyPath(value, [...path.slice(0, -1), attributeStep(`${last.name}_base64`)]).kind === "known";
+}
+
+/**
+ * Report the first damaged string that the creation provisioners of a block would get. The apply checks that too, but by then
+ * the object exists.
  */
 export function checkProvisionersForDamage(
-  provisioners: readonly ProvisionerConfig[],
+  { provisioners, connection }: Pick<ResourceConfig, "provisioners" | "connection">,
   scope: Scope,
   diags: DiagnosticSink,
 ): void {
+  const creating = provisioners.filter(({ when }) => when === "create");
+  if (creating.length === 0) return;
+  const blocks = [connection, ...creating.flatMap((provisioner) => [provisioner, provisioner.connection])];
+  const parts = blocks.flatMap((block) => (block ? [...expressionsInBody(block.body)] : [])).flatMap(templateParts);
   const found = new DiagnosticList();
-  for (const selection of provisioners.flatMap(selectionsIn)) evaluate(selection, scope, found);
-  // Nested selections report the same string.
+  for (const part of parts)
+    if (!callsLateFunction(part)) refuseDamaged(evaluate(part, scope, found), part.range, found);
   const problem = found.items.find(({ extra }) => extra?.kind === "refusedCall" && extra.isDamagedString);
   if (problem !== undefined) diags.add(problem);
 }
 
-const selectionsIn = memoize(({ body, when }: ProvisionerConfig): readonly Expression[] => {
-  const selections: Expression[] = [];
-  for (const argument of when === "create" ? expressionsInBody(body) : [])
-    walkExpressions(argument, (expression) => {
-      if (selectsValues(expression)) selections.push(expression);
-    });
-  return selections;
-});
+/** A template that has `self` in it has no value yet, but its other parts have. */
+function templateParts(expression: Expression): readonly Expression[] {
+  if (expression.kind === "template") return expression.parts.flatMap(templateParts);
+  return expression.kind === "tuple" ? expression.elements.flatMap(templateParts) : [expression];
+}
 
-/** Whether `expression` only takes parts of other values. It calls no function but `lookup`, so that no file is read early. */
-function selectsValues(expression: Expression): boolean {
-  if (!["traversal", "relativeTraversal", "index", "splat", "for", "call"].includes(expression.kind)) return false;
-  let callsOthers = false;
+/** These read files that the apply may write first, or run the code of providers and programs. */
+const lateFunction = /^(?:core::)?(?:file|template)|^(?!core::).*::/;
+
+function callsLateFunction(expression: Expression): boolean {
+  let isFound = false;
   walkExpressions(expression, (part) => {
-    callsOthers ||= part.kind === "call" && part.name !== "lookup";
+    isFound ||= part.kind === "call" && lateFunction.test(part.name);
   });
-  return !callsOthers;
+  return isFound;
 }

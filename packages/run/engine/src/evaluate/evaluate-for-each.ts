@@ -11,7 +11,7 @@ import {
 } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Expression } from "@landform/hcl";
+import { damagedStringError, type Expression } from "@landform/hcl";
 import { copiedKeys } from "@landform/plan";
 import { valueError } from "../diagnostics.js";
 import { applyInTwoSteps } from "./evaluate-count.js";
@@ -33,6 +33,10 @@ export function evaluateForEach(
     return { kind: "unknown", by: "forEach" };
   }
   const values = plain.type.kind === "set" ? byText(plain) : asMap(plain);
+  if (values.keys().some((key) => !key.isWellFormed())) {
+    diags.add(damagedStringError(expression.range));
+    return undefined;
+  }
   if (!value.marks.has("concealed")) return { kind: "forEach", values };
   context.onCopiedKeys?.(copiedKeys([...values.keys()], value.marks));
   const concealed = new Map([...values].map(([key, each]) => [key, withMarks(each, value.marks)]));

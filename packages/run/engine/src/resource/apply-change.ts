@@ -23,6 +23,7 @@ import { type ProviderDiagnosticContext, reportFromProvider, withSent } from "./
 import { providerMetaOf } from "./provider-meta.js";
 import { canExistTwice } from "./repeat-risk.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
+import { withBytesOfRelease } from "./stray-bytes.js";
 import { withRetries } from "./with-retries.js";
 
 /** The result of a provider's apply call. */
@@ -113,7 +114,7 @@ function acceptedValue(
   diags: DiagnosticList,
 ): Value | undefined {
   const { block, name } = instance;
-  const { newState } = response;
+  const newState = withBytesOfRelease(response.newState, block.dialect);
   if (!conforms(newState.type, block.type)) {
     const detail = `The object that provider ${providerName(block)} returned for ${name} does not match its schema, so it cannot be stored in the state.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));

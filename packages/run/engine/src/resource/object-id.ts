@@ -41,5 +41,5 @@ function textOf(marked: Value | undefined): string | undefined {
   if (marked?.kind !== "known" || marked.type.kind !== "string") return undefined;
   const { value, marks } = withoutMarks(marked);
   if (asString(value) === "" || ![...marks].every(isConcealing)) return undefined;
-  return marks.size === 0 ? asString(value) : placeholder;
+  return marks.size === 0 ? asString(value).toWellFormed() : placeholder;
 }

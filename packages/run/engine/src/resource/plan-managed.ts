@@ -195,7 +195,7 @@ async function planPresent(
   });
   if (isPrevented) return { effects };
   if (planned.change.action === "create" || isReplace(planned.change.action))
-    checkProvisionersForDamage(instance.config.provisioners, instance.scope, diags);
+    checkProvisionersForDamage(instance.config, instance.scope, diags);
   const value = planned.change.after;
   const holds = await conditionsHold(instance, "postcondition", value, options.conditionSeverity, effects, diags);
   return holds ? { value, effects } : { effects };

@@ -1,5 +1,5 @@
 import { type AbsResourceInstance, providersEqual } from "@landform/addrs";
-import { compareStrings, nullValue, type Path, rawEquals, type Value } from "@landform/cty";
+import { compareStrings, hasDamagedString, nullValue, type Path, rawEquals, type Value } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Action } from "@landform/plan";
@@ -71,7 +71,8 @@ export function presentEffects(
   const before = storedForm(instance, recorded, diags);
   if (before === undefined) return [];
   const isSame = current !== undefined && rawEquals(current.value, recorded.value);
-  const keepsForm = isSame && isSameIdentity(recorded.identity, current.identity);
+  // A damaged string equals its stored form, which lacks the bytes that the apply may hash.
+  const keepsForm = isSame && !hasDamagedString(current.value) && isSameIdentity(recorded.identity, current.identity);
   const after =
     current === undefined
       ? undefined

@@ -17,6 +17,7 @@ import {
   withMark,
   withoutIngredients,
   withoutMarksDeep,
+  withStoredStrings,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
@@ -24,6 +25,7 @@ import type { Action, OutputChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { checkDependsOn } from "../evaluate/check-depends-on.js";
+import { refuseDamagedOutput } from "../evaluate/damaged-strings.js";
 import { allowingDeprecatedValues, markIfDeprecated } from "../evaluate/deprecated-value.js";
 import { deprecatedMark } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
@@ -65,6 +67,7 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     const value = planned ?? outputValue(config, scope, diags);
     checkDependsOn(config.dependsOn, scope, diags);
     if (value === undefined || !mayLeave(value, config, isRoot, run, diags)) continue;
+    if (isRoot && refuseDamagedOutput(value, config.expression.range, diags)) continue;
     effects.push({
       kind: "namedValue",
       of: "output",
@@ -194,7 +197,7 @@ function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialec
 }
 
 function outputChange(config: OutputConfig, before: OutputState | undefined, value: Value): OutputChange {
-  const after = withoutMarksDeep(value).value;
+  const after = withStoredStrings(withoutMarksDeep(value).value);
   const sensitive = config.sensitive || before?.sensitive === true;
   return {
     name: config.name,

@@ -59,7 +59,8 @@ export function storedValue(
 
 /** The value of a stored object; unknown where it does not fit the schema, which its provider would have to see to. */
 function objectValueOf(address: AbsResource, stored: StoredObject, schemas: TypedSchemas): Value {
-  const decoded = decodeObject(stored, schemas);
+  const { exactJson } = stored;
+  const decoded = decodeObject(exactJson === undefined ? stored : { ...stored, attributesJson: exactJson }, schemas);
   if ("kind" in decoded) return unknownValue(schemas.type);
   return concealStored(decoded.value, stored, { address, schema: schemas.schema.block });
 }

@@ -7,6 +7,7 @@ import { type BuiltFiles, builtFileEntries, readBuiltFiles } from "./built-files
 import { type ConfigSnapshot, readConfigSnapshot, snapshotEntries } from "./config-snapshot.js";
 import type { SchemaLookup } from "./decode-plan.js";
 import { encodePlan } from "./encode-plan.js";
+import { exactObjectEntries, withExactObjects } from "./exact-objects.js";
 import { pendingPolicyEntries, readPendingPolicies } from "./pending-policies.js";
 import { notesEntries, readNotes } from "./plan-notes.js";
 import { type Checkout, checkoutEntries, readCheckout } from "./planned-checkout.js";
@@ -69,6 +70,7 @@ export async function formatPlanFile(
     text("tfstate-prev", previous),
     ...snapshotEntries(content.config),
     text(lockFileName, content.lockFile),
+    ...exactObjectEntries(plan.priorState),
     ...notesEntries(plan),
     ...pendingPolicyEntries(plan),
     ...ruleEntries(plan),
@@ -177,6 +179,9 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   if (typeof priorState === "string") {
     return planFileError("read", `the plan's copy of the refreshed state is damaged: ${priorState}`);
   }
+  const exactState = withExactObjects(priorState.state, entries);
+  if (exactState === undefined)
+    return planFileError("read", "the plan's record of strings that are not UTF-8 is damaged or of a later version");
   const pending = readPendingPolicies(entries);
   if (pending === undefined)
     return planFileError("read", "the plan's list of policies is damaged or of a later version");
@@ -204,7 +209,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   const marks = entries.get(marksName);
   return {
     plan: { ...plan, ...readNotes(entries), ...pending, ...rules, ...conditions, terraformVersion },
-    priorState,
+    priorState: { ...priorState, state: exactState },
     previousRunState,
     config: readConfigSnapshot(entries),
     lockFile: lockFile && new TextDecoder().decode(lockFile),

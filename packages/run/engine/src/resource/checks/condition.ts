@@ -137,7 +137,7 @@ export function shownMessage(message: Value): string {
   const { value, marks } = withoutMarks(message);
   return marks.has("concealed")
     ? "The error message is hidden, because it includes sensitive values."
-    : asString(value).trim();
+    : asString(value).toWellFormed().trim();
 }
 
 /** Explain why an `error_message` with this mark is not shown. */

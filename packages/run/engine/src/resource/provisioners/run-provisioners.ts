@@ -6,6 +6,7 @@ import { decodeBody } from "@landform/lang";
 import { type BlockSchema, impliedType } from "@landform/schema";
 import { isAllowed } from "../../apply-guard.js";
 import { errorAt } from "../../diagnostics.js";
+import { checkArgumentsForDamage } from "../../evaluate/damaged-strings.js";
 import { reportDeprecatedArguments } from "../../evaluate/deprecation.js";
 import { orUndefined } from "../../evaluate/evaluate-value.js";
 import { settled } from "../../evaluate/settled.js";
@@ -73,6 +74,8 @@ function evaluate(
       how === undefined
         ? nullValue(impliedType(connectionSchema))
         : reportDeprecatedArguments(decodeBody(how, connectionSchema, scope, found), how, undefined, found);
+    checkArgumentsForDamage(config, body, found);
+    if (how !== undefined) checkArgumentsForDamage(through, how, found);
     return { config, connection: through };
   });
 }

@@ -13,7 +13,7 @@ import {
 } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, formatRange, quoted } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import type { Expression } from "@landform/hcl";
+import { type Expression, refuseDamaged } from "@landform/hcl";
 import { identityType } from "@landform/state";
 import { errorAt } from "../../diagnostics.js";
 import { convertArgument, evaluateValue } from "../../evaluate/evaluate-value.js";
@@ -128,7 +128,7 @@ function importValue(
   allowUnknown = false,
 ): Value | undefined {
   const value = evaluateValue(expression, run.scopes.in(data.module, data), diags);
-  if (value === undefined) return undefined;
+  if (value === undefined || refuseDamaged(value, expression.range, diags)) return undefined;
   const { name } = run.context.dialect;
   const noun = name === "terraform" && field === "id" ? "ID" : field;
   const refuse = (detail: string): undefined => {
