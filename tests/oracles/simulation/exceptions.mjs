@@ -14,6 +14,23 @@ export const defaultExceptions = [
     reason:
       "A deletion fails as it does in Terraform's single apply. The control succeeds in two steps, but stores two passwords.",
   },
+  {
+    cases: [100_018],
+    fault: /^an old and a new password differ in /,
+    reason:
+      "A round replaces one user of a password, as Terraform's single apply does. The control keeps it in two steps.",
+  },
+  {
+    cases: [100_032],
+    fault: /^(data is lost in n2#1|update n1 fails: )/,
+    reason:
+      "A round replaces a parent, fails to update the child that went with it, and replaces an object that the control keeps. Release 0.12.0 does the same.",
+  },
+  {
+    cases: [100_041, 100_069],
+    fault: /^the new namesake\S+ waits for the unrelated delete namesake/,
+    reason: "A new object waits for the deletion of its namesake in another scope. Release 0.12.0 does the same.",
+  },
 ];
 
 /** Of `simulate.mjs --exact`. */
