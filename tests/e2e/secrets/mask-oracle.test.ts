@@ -45,7 +45,7 @@ for (const { seeds, tags } of seedGroups([2], [1, 4]))
 it.skipIf(!haveReference || !havePostgres)(
   "hides exactly the secrets in fresh checkouts (needs terraform, LANDFORM_TEST_MIRROR and PostgreSQL)",
   { timeout: 900_000 },
-  ({ signal }) => expectNoFaults(["--store=http,s3,s3-limited,server"], [1, 2, 3, 4], signal),
+  ({ signal }) => expectNoFaults(["--store=http,s3,s3-limited,server"], [2, 3, 4, 5], signal),
 );
 
 for (const { seeds, tags } of seedGroups([2], [1]))

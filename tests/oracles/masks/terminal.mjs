@@ -24,10 +24,12 @@ export async function playInTerminal(story, sets, runner, terraformsFirst, store
     const first = root.isTerraform ? root.save() : undefined;
 
     root.write(1);
+    // A unit resolves a relative path inside its checkout.
+    const saved = stored ? path.join(root.top, "saved") : "../saved";
     await root.view("show after the edit", ["show"]);
-    await root.view("plan", ["plan", "-out=../saved"]);
-    if (!root.isTerraform) await root.view("show -markdown", ["show", "-markdown", "../saved"]);
-    await root.view("apply", ["apply", "../saved"]);
+    await root.view("plan", ["plan", `-out=${saved}`]);
+    if (!root.isTerraform) await root.view("show -markdown", ["show", "-markdown", saved]);
+    await root.view("apply", ["apply", saved]);
     await root.view("show", ["show"]);
     await root.view("output", ["output"]);
     const hasHistory = stored ? stored.hasHistory : !root.isTerraform;
