@@ -14,7 +14,14 @@ export const terminalExceptions = [
   { cases: [1003, 1021], fault: /^mask in show,/, reason: sensitiveVariable },
 ];
 
-export const pipelineExceptions = [];
+/** For `--store=http,s3,s3-limited,server`. */
+export const pipelineExceptions = [
+  {
+    cases: [11, 2003],
+    fault: /^mask in state (?:diff|history),/,
+    reason: "With the store `server`, the history hides all values, even if the workspace runs only locally.",
+  },
+];
 
 export const serverExceptions = [
   { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },
