@@ -1,5 +1,5 @@
 import { dialects } from "@landform/dialect";
-import { marksOfVersion, noRecord, withVersion } from "@landform/plan/marks";
+import { encodeRecord, marksOfVersion, noRecord, withVersion } from "@landform/plan/marks";
 import { formatStateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { marksWith, stateWith } from "../../../../../tests/support/marks-notation.js";
@@ -25,9 +25,23 @@ const record = withVersion(
 const unrecorded = { ...marks, isComplete: false };
 const moved = (columns?) => versionOf("new", 3, { "a.c": object }, columns);
 
+/** An upload without new values, whose member `landform_marks` has `own`. */
+function uploaded(own) {
+  const version = versionOf("new", 3, { "a.b": object });
+  const member = typeof own === "string" ? own : encodeRecord(withVersion(noRecord, second, version, marksWith(own)));
+  return { ...version, content: version.content.replace("{", `{"landform_marks":${member},`) };
+}
+
 describe("a version that a client has written", () => {
   it.each([
     { title: "keeps the marks of a moved object", version: moved(), want: { objects: { "a.c": ["key"] } } },
+    {
+      title: "gains the marks that an apply without changes has added",
+      version: uploaded({ objects: { "a.b": ["id"] } }),
+      want: { objects: { "a.b": ["key", "id"] } },
+    },
+    { title: "keeps the marks that the client does not know", version: uploaded({}), want: marks },
+    { title: "keeps them if the client's record is damaged", version: uploaded("[]"), want: marks },
     { title: "has those of the version that it restores", version: moved({ restoredFrom: "first" }), want: oldMarks },
     { title: "has no record if that had no lineage", version: moved({ restoredFrom: "bare" }), want: unrecorded },
     { title: "has none if a value is new", version: versionOf("new", 3, { "a.b": { id: "2" } }), want: unrecorded },

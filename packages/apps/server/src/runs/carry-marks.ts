@@ -1,6 +1,7 @@
 import { dialects } from "@landform/dialect";
 import {
   carryMarks,
+  decodeRecord,
   isUnusable,
   type MarksRecord,
   marksOfVersion,
@@ -9,14 +10,14 @@ import {
   withPushedVersion,
   withVersion,
 } from "@landform/plan/marks";
-import { readStateFile, type State } from "@landform/state";
+import { readStateFile, type StateFile } from "@landform/state";
 import type { Transaction } from "../database/database.js";
 import { findStateVersion, readState, type StateVersion } from "../store/state-versions.js";
 import { readMarks, writeMarks } from "../store/stored-marks.js";
 
 /**
  * Update the record of marks for a version that no run has written. A restore takes the marks of the restored version, and a
- * client's edit, such as `state mv`, those of the version before it. Any other upload has no record.
+ * client's upload without new values, such as `state mv`, those of the version before it. Any other upload has no record.
  */
 export async function recordClientWrite(
   transaction: Transaction,
@@ -42,13 +43,19 @@ async function marksFor(
   const restored = await findStateVersion(transaction, version.restoredFrom);
   if (restored !== undefined) return restored.lineage === "" ? undefined : marksOfVersion(record, restored);
   if (base.lineage === "" || base.lineage !== version.lineage) return undefined;
-  const [before, after] = [await stateOf(transaction, base), await stateOf(transaction, version)];
-  const carried = before && after && carryMarks(after, { state: before, marks: marksOfVersion(record, base) });
-  return carried?.hasNewValues === false ? carried.marks : undefined;
+  const [before, after] = [await fileOf(transaction, base), await fileOf(transaction, version)];
+  if (before === undefined || after === undefined) return undefined;
+  const { state } = after;
+  const { marks, hasNewValues } = carryMarks(state, { state: before.state, marks: marksOfVersion(record, base) });
+  if (hasNewValues) return undefined;
+  // An apply without changes can add marks. It ends none, because a client does not know the server's sensitive variables.
+  const uploaded = { state, marks: decodeRecord(after.marks).latest };
+  const { objects, keys, outputs } = carryMarks(state, { state, marks }, [uploaded]).marks;
+  return { ...marks, objects, keys, outputs };
 }
 
 /** Undefined if it is encrypted, or has an unknown form. */
-async function stateOf(transaction: Transaction, { id }: StateVersion): Promise<State | undefined> {
+async function fileOf(transaction: Transaction, { id }: StateVersion): Promise<StateFile | undefined> {
   const content = await readState(transaction, id);
-  return content && readStateFile(content, dialects.tofu).value?.state;
+  return content && readStateFile(content, dialects.tofu).value;
 }
