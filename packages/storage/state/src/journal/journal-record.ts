@@ -1,4 +1,5 @@
 import { formatAbsProviderInstance, formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
+import { plainKey } from "@landform/cty";
 import { formatObject } from "../format-object.js";
 import { compact } from "../layout.js";
 import type { State, StoredObject } from "../state.js";
@@ -89,5 +90,8 @@ function stateOf({ address, deposedKey, object, provider }: ObjectRecord): strin
     provider.key === undefined ? undefined : formatAbsProviderInstance({ config: provider.config, key: provider.key });
   const entry = formatObject({ key: address.key, object, deposed: deposedKey, provider: providerInstance }, compact);
   const header = resourceHeader(address, providerInstance === undefined ? provider.config : undefined, compact);
-  return `{"version":4,"resources":[{${header.join(",")},"instances":[${entry}]}]}`;
+  // A state file has no place for these paths, so every reader of one skips the member.
+  const paths = object.concealed?.map(({ path }) => path.map(plainKey));
+  const concealed = paths === undefined ? "" : `,"concealed":${JSON.stringify(paths)}`;
+  return `{"version":4,"resources":[{${header.join(",")},"instances":[${entry}]}]${concealed}}`;
 }

@@ -1,4 +1,5 @@
 import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
+import { concealingMarks, indexStep } from "@landform/cty";
 import { DiagnosticList, invariant } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
@@ -42,6 +43,12 @@ const made = (address: string, attributes = "{}"): JournalRecord => ({
 });
 const begin = (address: string, action = "create"): JournalRecord => ({ kind: "begin", action, address: at(address) });
 const end = (address: string): JournalRecord => ({ kind: "end", address: at(address) });
+
+it("keeps the concealed places of an object in a journal", () => {
+  const concealed = [{ path: ["login", 0].map(indexStep), marks: concealingMarks() }];
+  const records = [start, { ...made("test_a.b"), object: { ...object("{}"), concealed } }];
+  expect(readJournal(records.map(formatJournalRecord).join(""), dialect)[1].object.concealed).toEqual(concealed);
+});
 
 describe("readJournal", () => {
   const records: readonly JournalRecord[] = [

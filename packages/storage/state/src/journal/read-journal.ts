@@ -1,9 +1,10 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
+import { concealingMarks, indexStep } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { readStateFile } from "../read-state-file.js";
 import type { JournaledObject, OpenOperation } from "./carried-journal.js";
-import { type JournalRecord, journalVersion, objectPrefix } from "./journal-record.js";
+import { type JournalRecord, journalVersion, type ObjectRecord, objectPrefix } from "./journal-record.js";
 
 /** The records of a journal, up to the first line that is incomplete or damaged. None if the text is no journal. */
 export function readJournal(text: string, dialect: Dialect): readonly JournalRecord[] {
@@ -59,8 +60,13 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
       const object = journaledObject(fields);
       return object && { kind: fields.kind, ...object };
     }
-    case "object":
-      return storedObject(line.slice(objectPrefix.length, -1), dialect);
+    case "object": {
+      const record = storedObject(line.slice(objectPrefix.length, -1), dialect);
+      const paths = isFields(fields.state) ? fields.state.concealed : undefined;
+      if (record === undefined || !Array.isArray(paths)) return record;
+      const concealed = paths.filter(isPath).map((steps) => ({ path: steps.map(indexStep), marks: concealingMarks() }));
+      return { ...record, object: { ...record.object, concealed } };
+    }
     default:
       return undefined;
   }
@@ -84,6 +90,10 @@ function isFields(value: unknown): value is Fields {
   return typeof value === "object" && value !== null;
 }
 
+function isPath(value: unknown): value is readonly (string | number)[] {
+  return Array.isArray(value) && value.every((step) => typeof step === "string" || typeof step === "number");
+}
+
 function journaledObject({ address, deposed }: Fields): JournaledObject | undefined {
   if (typeof address !== "string") return undefined;
   const parsed = parseAbsResourceInstance(address, new DiagnosticList());
@@ -91,7 +101,7 @@ function journaledObject({ address, deposed }: Fields): JournaledObject | undefi
 }
 
 /** The one object of the state file in the record. */
-function storedObject(state: string, dialect: Dialect): JournalRecord | undefined {
+function storedObject(state: string, dialect: Dialect): ObjectRecord | undefined {
   const file = readStateFile(Buffer.from(state), dialect).value;
   for (const { module, resource, provider: config, instances } of file?.state.resources.values() ?? []) {
     for (const [key, { current, deposed, providerKey }] of instances) {
