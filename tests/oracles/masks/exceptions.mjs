@@ -15,13 +15,7 @@ export const terminalExceptions = [
 ];
 
 /** For `--store=http,s3,s3-limited,server`. */
-export const pipelineExceptions = [
-  {
-    cases: [11, 2003],
-    fault: /^mask in state (?:diff|history),/,
-    reason: "With the store `server`, the history hides all values, even if the workspace runs only locally.",
-  },
-];
+export const pipelineExceptions = [];
 
 export const serverExceptions = [
   { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },

@@ -26,8 +26,8 @@ export interface KnownSecrets {
   readonly isPlainRead: (reader: StateObject, outputs: readonly string[]) => boolean;
   /** The addresses that one object has had, by each of them. What is marked at one is hidden at all. */
   readonly aliases?: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Any value may be a secret without a mark. */
-  readonly hidesAll?: boolean;
+  /** In a version without a complete record of marks, any value may be a secret. */
+  readonly hasUnmarkedSecrets?: boolean;
   /** The user has asked for the secrets. */
   readonly showsAll?: boolean;
 }

@@ -204,7 +204,7 @@ const cases: readonly Case[] = [
     known: { isPlainRead: () => true },
     want: onlyNames,
   },
-  { name: "a server's state", versions: using("a.none"), known: { hidesAll: true }, want: onlyNames },
+  { name: "a server's state", versions: using("a.none"), known: { hasUnmarkedSecrets: true }, want: onlyNames },
 ];
 
 const nothing = { values: [], pathsOf: () => [], isKey: () => false, isPlainRead: () => false };
@@ -215,6 +215,20 @@ function changesIn(versions: readonly Version[], known: Partial<KnownSecrets> = 
   const viewer = new StateViewer([from, to], states.at(-1) ?? noContents, { ...nothing, ...known });
   return compareStates(from, to).map((difference) => viewer.change(difference));
 }
+
+it.each([
+  { complete: [true, true], isShown: true },
+  { complete: [false, true], isShown: false },
+  { complete: [true, false], isShown: false },
+])("shows a server's values only between versions with complete records: $complete", ({ complete, isShown }) => {
+  const states = using("a.none").map((version, index) => ({
+    ...stateOf(version),
+    marks: { ...noMarks, isComplete: complete[index] },
+  }));
+  const viewer = new StateViewer(states, states[1], { ...nothing, hasUnmarkedSecrets: true });
+  const values = compareStates(...states).flatMap((difference) => viewer.change(difference).values());
+  expect(new Set(values.map(({ after }) => after?.hiddenAs))).toEqual(new Set([isShown ? undefined : "unmarked"]));
+});
 
 describe("the changes between two states, with ? for what is hidden", () => {
   it.each(cases)("$name", ({ versions, known, want }) => {

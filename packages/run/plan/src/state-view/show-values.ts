@@ -54,13 +54,14 @@ interface Doubts {
   readonly isOld: (name: string | number | undefined) => boolean;
   readonly isDerived: boolean;
   readonly isLost: boolean;
+  readonly isUnmarked: boolean;
 }
 
 /** The only way from the values of stored versions to a page or a terminal. */
 export class StateViewer {
   readonly #rules: HidingRules;
   readonly #current: StateContents;
-  readonly #hidesAll: boolean;
+  readonly #hasUnmarkedSecrets: boolean;
   readonly #showsAll: boolean;
   readonly #isInSchema: KnownSecrets["isInSchema"];
 
@@ -68,7 +69,7 @@ export class StateViewer {
   constructor(shown: readonly StateContents[], current: StateContents, known: KnownSecrets) {
     this.#rules = new HidingRules(shown, current, known);
     this.#current = current;
-    this.#hidesAll = known.hidesAll === true;
+    this.#hasUnmarkedSecrets = known.hasUnmarkedSecrets === true;
     this.#showsAll = known.showsAll === true;
     this.#isInSchema = known.isInSchema;
   }
@@ -107,7 +108,7 @@ export class StateViewer {
     const [here, there] = [this.#hiding(entry, doubts), this.#hiding({ ...entry, address: previousAddress }, doubts)];
     const hiding: Hiding = (steps) => here(steps) ?? there(steps);
     const index = (side: StateEntry | undefined): ReadonlyMap<string, Part> => {
-      const isPrinted = side !== undefined && !this.#hidesAll && this.#rules.isPrintedOutput(side);
+      const isPrinted = side !== undefined && !doubts.isUnmarked && this.#rules.isPrintedOutput(side);
       const parts = side === undefined ? [] : partsOf(storedValue(side), [], isPrinted ? () => undefined : hiding);
       return new Map(parts.filter(({ value }) => !isEmpty(value)).map((part) => [part.shown.path, part]));
     };
@@ -120,7 +121,8 @@ export class StateViewer {
 
   /** The API gives out today's outputs, so only a known secret hides one, whichever release has written it. */
   #outputHiding(output: StateEntry): Hiding {
-    const hiding = this.#hiding(output, { isOld: () => false, isDerived: false, isLost: this.#current.marks.isLost });
+    const doubts = { isLost: this.#current.marks.isLost, isUnmarked: this.#isUnmarked(this.#current) };
+    const hiding = this.#hiding(output, { ...doubts, isOld: () => false, isDerived: false });
     const fromCopies = new Set(this.#rules.pathsFromCopies(output).map(formatSteps));
     return (steps) => (fromCopies.has(formatSteps(steps)) ? "sensitive" : hiding(steps));
   }
@@ -135,13 +137,18 @@ export class StateViewer {
         ),
       isDerived: sides.some(({ entry, version }) => this.#rules.isDerived(entry, version)),
       isLost: sides.some(({ version }) => version.marks.isLost),
+      isUnmarked: sides.some(({ version }) => this.#isUnmarked(version)),
     };
   }
 
-  #hiding({ address, kind }: StateEntry, { isOld, isDerived, isLost }: Doubts): Hiding {
+  #isUnmarked({ marks }: StateContents): boolean {
+    return this.#hasUnmarkedSecrets && !marks.isComplete;
+  }
+
+  #hiding({ address, kind }: StateEntry, { isOld, isDerived, isLost, isUnmarked }: Doubts): Hiding {
     const depthOfNames = kind === "output" ? 0 : 1;
     if (this.#showsAll) return () => undefined;
-    if (this.#hidesAll) return (steps) => (steps.length === depthOfNames ? "unmarked" : undefined);
+    if (isUnmarked) return (steps) => (steps.length === depthOfNames ? "unmarked" : undefined);
     const secret = new Set(this.#rules.secretPaths(address).map(formatSteps));
     return (steps) => {
       if (secret.has(formatSteps(steps))) return "sensitive";

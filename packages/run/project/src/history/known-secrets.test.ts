@@ -94,9 +94,9 @@ describe("a view of versions hides", () => {
     expect(await adding({ b: object }, { project: { stateReads }, findSecrets })).toBe("x y");
   });
 
-  it("everything on a server, without any schema, and nothing on request", async () => {
+  it("everything on a server without a record, and nothing on request", async () => {
     const history = { hasUnmarkedSecrets: true };
-    expect(await adding({ b: values }, { history, project: { providers: undefined } })).toBe("key size");
+    expect(await adding({ b: values }, { history })).toBe("key size");
     expect(await adding({ b: values }, { project: { showSensitive: true } })).toBe("");
   });
 

@@ -42,11 +42,10 @@ export async function viewerFor(
 export async function knownSecrets(reader: VersionReader, providers: readonly Provider[]): Promise<KnownSecrets> {
   const { project, current, history, session } = reader;
   await reader.findSecrets();
-  const hidesAll = history.hasUnmarkedSecrets === true;
-  const schemas = await SchemaCatalog.load(project, hidesAll ? [] : providers);
+  const schemas = await SchemaCatalog.load(project, providers);
   const { root, stateReads } = project;
   return {
-    hidesAll,
+    hasUnmarkedSecrets: history.hasUnmarkedSecrets === true,
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
     pathsOf: markedToday(project, schemas, session.latestState),

@@ -2,7 +2,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 
 /** The versions that a backend has kept of one state. It only reads, and takes no lock. */
 export interface StateHistory {
-  /** A server's sensitive variables leave no marks in a state, so none of its values may be shown. */
+  /** A server's sensitive variables leave no marks in a state, so a version shows no value unless it has a record of marks. */
   readonly hasUnmarkedSecrets?: boolean;
   /**
    * The writes and deletions, newest first and folded by run. Requests are made as the caller proceeds. A problem is the
