@@ -1,7 +1,7 @@
 import { newLockInfo } from "@landform/backends";
 import { dialects } from "@landform/dialect";
 import { expect } from "vitest";
-import { HeldLock } from "../../packages/run/project/src/state/held-lock.js";
+import { HeldLock } from "../../packages/run/project/src/state/lock/held-lock.js";
 import { sleep, timed } from "./fake-clock.js";
 import { MemoryStateServer } from "./memory-state-server.js";
 

@@ -206,11 +206,7 @@ export {
   secretLabelsInState,
   shownState,
 } from "./shown-state/shown-state.js";
-export type { StateCopy } from "./state/copy-history.js";
-export { discardAddresses } from "./state/discard-addresses.js";
-export { findLocking } from "./state/find-locking.js";
-export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
-export { describeCreates } from "./state/interrupted-run.js";
+export type { StateCopy } from "./state/copies/copy-history.js";
 export {
   acceptInKept,
   discardInKept,
@@ -219,24 +215,28 @@ export {
   recoverKept,
   unconfirmedInKept,
   withUnresolvedOf,
-} from "./state/kept-state.js";
+} from "./state/copies/kept-state.js";
+export { ignoredTofuFiles } from "./state/ignored-tofu-files.js";
+export { discardAddresses } from "./state/journal/discard-addresses.js";
+export { describeCreates } from "./state/journal/interrupted-run.js";
 /** @public */
-export type { PendingObject } from "./state/pending-objects.js";
-export { describeObjects } from "./state/pending-objects.js";
-export { declinesRecovery } from "./state/recovery-settings.js";
-export { repeatRiskAt } from "./state/repeat-risk.js";
+export type { PendingObject } from "./state/journal/pending-objects.js";
+export { describeObjects } from "./state/journal/pending-objects.js";
+export { declinesRecovery } from "./state/journal/recovery-settings.js";
+export { repeatRiskAt } from "./state/journal/repeat-risk.js";
 export {
   adoptPending,
   discardPending,
   findPending,
   findUnknownCreates,
   type PendingRecovery,
-} from "./state/resolve-pending.js";
+} from "./state/journal/resolve-pending.js";
+export { settlingSteps } from "./state/journal/unknown-creates.js";
+export { findLocking } from "./state/lock/find-locking.js";
 export { markedFileOf, saveWithMarks } from "./state/save-with-marks.js";
 export type { StateOptions } from "./state/state-options.js";
 export { StateSession } from "./state/state-session.js";
 export { writerExcerptOf, writerOf } from "./state/state-writer.js";
-export { settlingSteps } from "./state/unknown-creates.js";
 export { countObjects } from "./state/writer.js";
 export { staticEvaluationContext } from "./static-evaluation.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";

@@ -1,6 +1,6 @@
 import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
-import { encodeHeartbeat } from "../state/lock-heartbeat.js";
+import { encodeHeartbeat } from "../state/lock/lock-heartbeat.js";
 import { freezeReasonProblems, freezeState, thawState } from "./freeze.js";
 import { failure, freeze, lockingOf, run } from "./testdata/memory-lock.mjs";
 

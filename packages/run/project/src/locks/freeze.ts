@@ -3,8 +3,8 @@ import { newLockInfo } from "@landform/backends";
 import { type Diagnostic, escapeLine, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import { acquireStateLock, freezeInfo, freezeOperation, type LockOptions, type StateLocking } from "@landform/state";
 import { findCiJob, isReadOnlyMode, readOnlyRefusal } from "@landform/system";
-import { withTakeover } from "../state/lock-lease.js";
-import { recoverySettings } from "../state/recovery-settings.js";
+import { recoverySettings } from "../state/journal/recovery-settings.js";
+import { withTakeover } from "../state/lock/lock-lease.js";
 import type { OpenedLock } from "./open-lock.js";
 import { readLock, type StateLock, takenLock } from "./read-lock.js";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { encodeHeartbeat } from "../state/lock-heartbeat.js";
+import { encodeHeartbeat } from "../state/lock/lock-heartbeat.js";
 import { readLock } from "./read-lock.js";
 import { failure, freeze, lockingOf, run } from "./testdata/memory-lock.mjs";
 

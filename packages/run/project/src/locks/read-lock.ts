@@ -1,6 +1,6 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { freezeReason, jobInInfo, type LockInfo, type LockJob, purposeOfLock } from "@landform/state";
-import { hasLease, heartbeatOf } from "../state/lock-heartbeat.js";
+import { hasLease, heartbeatOf } from "../state/lock/lock-heartbeat.js";
 import type { OpenedLock } from "./open-lock.js";
 
 /** `unknown`: the backend cannot show its lock without taking it. `disabled`: it does not lock at all. */

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { JournalTarget } from "../state/find-journal.js";
-import { listSideObjects } from "../state/journal-batches.js";
+import type { JournalTarget } from "../state/journal/find-journal.js";
+import { listSideObjects } from "../state/journal/journal-batches.js";
 import { afterMigration, SessionMarks } from "../state/session-marks.js";
 import type { MigrationAccess, OpenedState } from "./migration-lock.js";
 

@@ -2,7 +2,7 @@ import { LocalBackend } from "@landform/backends";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { emptyState, StateManager, type StateStore } from "@landform/state";
 import type { Project } from "../project.js";
-import { journalStatus, journalTarget } from "../state/find-journal.js";
+import { journalStatus, journalTarget } from "../state/journal/find-journal.js";
 import { isEmpty, type NamedBackend } from "./migrate-states.js";
 
 /** The workspaces that have a journal. Ask before the migration, which recovers them. */

@@ -22,9 +22,9 @@ import {
 import { isWorthKeeping, recordOf, settingsOfAnyRelease } from "../backend/record-of-release.js";
 import { selectWorkspace } from "../backend/select-workspace.js";
 import type { Project } from "../project.js";
-import { journalTarget } from "../state/find-journal.js";
-import { machineCopies } from "../state/machine-copies.js";
-import { recoverySettings } from "../state/recovery-settings.js";
+import { machineCopies } from "../state/copies/machine-copies.js";
+import { journalTarget } from "../state/journal/find-journal.js";
+import { recoverySettings } from "../state/journal/recovery-settings.js";
 import { findWriter } from "../state/writer.js";
 import { emptyLocalStates, interruptedWorkspaces } from "./empty-local-states.js";
 import { reportCopiesWithOldKeys, reportLeftCopies } from "./left-copies.js";

@@ -6,10 +6,10 @@ import type { SideObjects } from "@landform/state";
 import { type BackendRecord, readBackendRecord } from "../backend/backend-record.js";
 import { type BackendSettings, createBackend } from "../backend/open-backend.js";
 import type { Project } from "../project.js";
-import { copiesDirectory, copyFiles } from "../state/copy-files.js";
-import type { CopyObjects } from "../state/copy-names.js";
-import { deleteCopies, findCopies, sideObjectsForCopies } from "../state/copy-objects.js";
-import { deleteMachineCopies } from "../state/machine-copies.js";
+import { copiesDirectory, copyFiles } from "../state/copies/copy-files.js";
+import type { CopyObjects } from "../state/copies/copy-names.js";
+import { deleteCopies, findCopies, sideObjectsForCopies } from "../state/copies/copy-objects.js";
+import { deleteMachineCopies } from "../state/copies/machine-copies.js";
 
 export interface MigratedFrom {
   readonly backend: Backend;

@@ -3,10 +3,10 @@ import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
 import type { LockOptions, StateEncryption, StateManager, StateStore } from "@landform/state";
 import type { ProcessEnvironment } from "@landform/system";
-import type { JournalTarget } from "../state/find-journal.js";
-import { HeldLock } from "../state/held-lock.js";
-import { listBatches } from "../state/journal-batches.js";
-import { needsRecovery, recoverState } from "../state/recover-state.js";
+import type { JournalTarget } from "../state/journal/find-journal.js";
+import { listBatches } from "../state/journal/journal-batches.js";
+import { needsRecovery, recoverState } from "../state/journal/recover-state.js";
+import { HeldLock } from "../state/lock/held-lock.js";
 import { jobOfLock, type Writer } from "../state/writer.js";
 
 /** How a migration locks and reads the states in both places. */

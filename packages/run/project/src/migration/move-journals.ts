@@ -15,8 +15,8 @@ import {
   journalTarget,
   setAsideFiles,
   setAsideName,
-} from "../state/find-journal.js";
-import { moveJournal } from "../state/journal-file.js";
+} from "../state/journal/find-journal.js";
+import { moveJournal } from "../state/journal/journal-file.js";
 import type { Migration } from "./migrate-states.js";
 
 /** After a migration: the journals that still list objects follow their states. `names` has each workspace's new name. */

@@ -1,9 +1,9 @@
 import { LocalBackend } from "@landform/backends";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Project } from "../project.js";
-import { journalBackend, journalFiles, journalStatus, journalTarget } from "../state/find-journal.js";
-import { listBatches } from "../state/journal-batches.js";
-import { needsRecovery } from "../state/recover-state.js";
+import { journalBackend, journalFiles, journalStatus, journalTarget } from "../state/journal/find-journal.js";
+import { listBatches } from "../state/journal/journal-batches.js";
+import { needsRecovery } from "../state/journal/recover-state.js";
 import { type Migration, migrationRefusal, openState } from "./migrate-states.js";
 import { lockAndRecover } from "./migration-lock.js";
 

@@ -1,5 +1,5 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
-import type { StateCopy } from "../state/copy-history.js";
+import type { StateCopy } from "../state/copies/copy-history.js";
 import type { StateSession } from "../state/state-session.js";
 
 /** The earlier states that can be restored, newest first. A failure or a refusal is a warning. */

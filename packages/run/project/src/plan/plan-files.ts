@@ -32,7 +32,7 @@ import type { ProjectOptions } from "../project-options.js";
 import { checkModuleLocks } from "../providers/check-module-locks.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
-import { declinesRecovery } from "../state/recovery-settings.js";
+import { declinesRecovery } from "../state/journal/recovery-settings.js";
 import type { StateSession } from "../state/state-session.js";
 import {
   directoryOfSnapshot,

@@ -3,8 +3,8 @@ import type { ModuleNode } from "@landform/config";
 import { addressAfterMoves } from "@landform/engine";
 import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import type { Project } from "../project.js";
-import { repeatRiskAt } from "../state/repeat-risk.js";
-import { needsDecision, type UnknownCreate } from "../state/unknown-creates.js";
+import { repeatRiskAt } from "../state/journal/repeat-risk.js";
+import { needsDecision, type UnknownCreate } from "../state/journal/unknown-creates.js";
 import { hideKeys } from "./hidden-keys.js";
 import type { ProjectPlan } from "./plan-metadata.js";
 

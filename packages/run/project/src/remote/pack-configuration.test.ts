@@ -4,7 +4,7 @@ import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import { formatJournalRecord } from "@landform/state";
 import { expect, it, onTestFinished } from "vitest";
-import { setAsideName } from "../state/find-journal.js";
+import { setAsideName } from "../state/journal/find-journal.js";
 import { packConfiguration } from "./pack-configuration.js";
 
 const journal = formatJournalRecord({ kind: "start", lineage: "a", serial: 1 });

@@ -7,7 +7,7 @@ import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics
 import { decodeTextFile } from "@landform/system";
 import type { Pack } from "tar-stream";
 import { isKeptBuildsName } from "../plan/kept-builds.js";
-import { isCopyName } from "../state/copy-names.js";
+import { isCopyName } from "../state/copies/copy-names.js";
 import { exclusionOf, type IgnoreRule, isIncludedAgain, parseIgnoreRules } from "./ignore-rules.js";
 
 interface Entry {

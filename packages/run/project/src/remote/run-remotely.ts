@@ -21,7 +21,7 @@ import { usesRounds } from "../plan/uses-rounds.js";
 import { writeGeneratedFiles } from "../programs/generated-files.js";
 import type { Project } from "../project.js";
 import type { PlanningOptions } from "../request-options.js";
-import { deleteExpiredCopies } from "../state/machine-copies.js";
+import { deleteExpiredCopies } from "../state/copies/machine-copies.js";
 import type { VariableOption } from "../variable-option.js";
 import { packConfiguration, uploadRoot } from "./pack-configuration.js";
 import { decodeRedactedPlan, type RedactedPlan } from "./redacted-plan.js";

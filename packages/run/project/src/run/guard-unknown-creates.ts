@@ -4,8 +4,8 @@ import type { Plan } from "@landform/plan";
 import { landformSwitch } from "../landform-switch.js";
 import { repeatedCreates } from "../plan/repeated-creates.js";
 import type { Project } from "../project.js";
+import { settlingSteps } from "../state/journal/unknown-creates.js";
 import type { StateSession } from "../state/state-session.js";
-import { settlingSteps } from "../state/unknown-creates.js";
 
 /** An error if the plan creates an object that an interrupted run may have created. With `exact`, the warning of the recovery suffices. */
 export async function guardUnknownCreates(

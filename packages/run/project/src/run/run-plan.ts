@@ -6,7 +6,7 @@ import { findUnreadSecrets } from "../plan/find-received-secrets.js";
 import type { ProjectPlan } from "../plan/plan-metadata.js";
 import { missingPolicies } from "../plan/policy-checks.js";
 import { incompleteProgramErrors } from "../programs/incomplete-programs.js";
-import { refreshDropped } from "../state/keep-before-refresh.js";
+import { refreshDropped } from "../state/copies/keep-before-refresh.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyStep, refreshStep, withResolvedVariables } from "./apply-step.js";
 import { guardAutoApproval } from "./guard-auto-approval.js";

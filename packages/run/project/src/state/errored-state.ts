@@ -3,7 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { Encryption } from "@landform/encryption";
 import { isStateConflict, type StateFile, type StateManager } from "@landform/state";
 import type { Project } from "../project.js";
-import type { RunJournal } from "./run-journal.js";
+import type { RunJournal } from "./journal/run-journal.js";
 import type { SnapshotWriter } from "./snapshot-writer.js";
 
 /**

@@ -9,7 +9,7 @@ import {
   type StoreResult,
 } from "@landform/state";
 import { writeInPlace } from "@landform/system";
-import type { JournalTarget } from "./find-journal.js";
+import type { JournalTarget } from "./journal/find-journal.js";
 
 /** Where the copy of a state's record is kept: in a side object if that is possible and allowed, else beside its journal file. */
 export interface MarksPlaces {

@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import type { JournalPlaces, RunRemains } from "./find-remains.js";
+import type { JournalPlaces, RunRemains } from "./journal/find-remains.js";
 
 /**
  * Whether a missing state has been missing ever since `run`. Otherwise somebody may have written and deleted one, and so

@@ -10,8 +10,8 @@ import { refusedWorkspaceErrors } from "../backend/missing-workspace.js";
 import { createBackend, defaultSettings, settingsInUse } from "../backend/open-backend.js";
 import type { BackendSettings } from "../backend/record-of-release.js";
 import type { Project } from "../project.js";
-import { type JournalTarget, journalTarget } from "./find-journal.js";
-import { type MachineCopies, machineCopies } from "./machine-copies.js";
+import { type MachineCopies, machineCopies } from "./copies/machine-copies.js";
+import { type JournalTarget, journalTarget } from "./journal/find-journal.js";
 
 /** Which state to open. */
 export interface StoreOptions {

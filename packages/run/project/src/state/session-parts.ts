@@ -2,9 +2,9 @@ import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { Encryption } from "@landform/encryption";
 import { withoutCreatingWorkspace } from "../backend/missing-workspace.js";
 import type { Project } from "../project.js";
+import { withoutImpliedBackup } from "./copies/session-copies.js";
+import { type Notify, type RecoverySettings, recoverySettings } from "./journal/recovery-settings.js";
 import { type OpenedStore, openStore, usableEncryption } from "./open-store.js";
-import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
-import { withoutImpliedBackup } from "./session-copies.js";
 import type { StateOptions } from "./state-options.js";
 import { findWriter, type Writer } from "./writer.js";
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { finish, pass, startApply } from "../../../../../tests/support/journaled-apply.js";
-import { recoverySettings } from "./recovery-settings.js";
+import { recoverySettings } from "./journal/recovery-settings.js";
 
 /** An apply whose journal is in its snapshots, just after the first of them. */
 async function applyWith(megabytes, env = {}) {

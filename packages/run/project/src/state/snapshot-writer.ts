@@ -1,8 +1,8 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { CarriedJournal, MarksRecorder, State, StateFile, StateManager, StateStore } from "@landform/state";
-import type { Notify, RecoverySettings } from "./recovery-settings.js";
-import { repeatKey } from "./repeat-key.js";
+import type { Notify, RecoverySettings } from "./journal/recovery-settings.js";
+import { repeatKey } from "./journal/repeat-key.js";
 
 export interface FinalWrite {
   /** The command has changed no object, so the stored state stays right if the write fails. */

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { LockInfo, LockStep, StateUse } from "@landform/state";
-import type { CopyOptions } from "./session-copies.js";
+import type { CopyOptions } from "./copies/session-copies.js";
 import type { WriteIntent } from "./writer.js";
 
 export interface StateOptions extends CopyOptions {

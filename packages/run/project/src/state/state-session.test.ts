@@ -11,9 +11,9 @@ import { openProject } from "../open-project.js";
 import { stateMismatches } from "../plan/plan-metadata.js";
 import { withBackend } from "../project.js";
 import { applyPlan, importIntoState, planProject } from "../run-operation.js";
-import { JournalWriter } from "./journal-text.js";
-import { recoverState } from "./recover-state.js";
-import { adoptPending, findPending } from "./resolve-pending.js";
+import { JournalWriter } from "./journal/journal-text.js";
+import { recoverState } from "./journal/recover-state.js";
+import { adoptPending, findPending } from "./journal/resolve-pending.js";
 import type { StateOptions } from "./state-options.js";
 import { StateSession } from "./state-session.js";
 

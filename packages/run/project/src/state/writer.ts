@@ -6,7 +6,7 @@ import type { Checkout } from "@landform/plan";
 import { encodeNote, type LockJob, overrideStore, type State, type StateStore } from "@landform/state";
 import { type CiJob, findCiJob, findGitTop, isWithin, type ProcessEnvironment, runGit } from "@landform/system";
 import type { Project } from "../project.js";
-import { declinesRecovery } from "./recovery-settings.js";
+import { declinesRecovery } from "./journal/recovery-settings.js";
 
 /** What a state is opened for, as its history will say. */
 export interface WriteIntent {
