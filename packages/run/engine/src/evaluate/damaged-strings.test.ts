@@ -70,15 +70,18 @@ it.each([
   expect(functions.get.mock.calls.map(([name]) => name)).toEqual(want);
 });
 
-const whole = { content: file.text, content_base64: "TfxuY2hlbg==" };
+const whole = { name: "city", result: file.text };
 
 it.each([
-  { value: "var.file.content", want: 1 },
-  { value: "{ content = var.file.content }", want: 1 },
-  { value: "[var.file]", want: 0 },
-  { value: "length(var.file.content)", want: 0 },
-])("a root output of $value has $want errors", async ({ value, want }) => {
+  { value: "var.file.result", want: 1 },
+  { value: "{ result = var.file.result }", want: 1 },
+  { value: "merge(var.file, { copy = var.file.result })", want: 1 },
+  { value: "var.file", want: 0 },
+  { value: "{ all = [merge(var.file, { more = 1 })] }", want: 0 },
+  { value: "length(var.file.result)", want: 0 },
+])("a root output of $value has $want errors, where var.file is a whole data source", async ({ value, want }) => {
   const inputs = { variables: new Map([["file", { value: valueOfData(whole), source: "call" }]]) };
-  const text = await planned(`variable "file" {}\noutput "a" { value = ${value} }`, inputs);
+  const blocks = `variable "file" {}\ndata "test_data" "a" { name = "a" }\noutput "a" { value = ${value} }`;
+  const text = await planned(blocks, inputs);
   expect(text.match(/^error: .*/gm) ?? []).toEqual(Array(want).fill(expect.stringContaining("not valid UTF-8")));
 });

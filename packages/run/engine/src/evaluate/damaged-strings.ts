@@ -1,7 +1,7 @@
 // Expressions may read and hash a string that is not UTF-8. These checks refuse it where it would reach an object.
 import { expressionsInBody } from "@landform/analysis";
 import type { ResourceConfig } from "@landform/config";
-import { applyPath, attributeStep, damagedPaths, hasDamagedString, type Path, type Value } from "@landform/cty";
+import { applyPath, damagedPaths, hasDamagedString, type Path, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import {
   type Body,
@@ -12,6 +12,9 @@ import {
   type Scope,
   walkExpressions,
 } from "@landform/hcl";
+import { modulesIn } from "../config-tree.js";
+import { resourceSchema } from "../providers/schemas.js";
+import type { Run } from "../walk/run.js";
 import { rangeAtPath } from "./range-at-path.js";
 
 /** Report the damaged strings in `value`, which has the arguments of `body`. */
@@ -21,19 +24,32 @@ export function checkArgumentsForDamage(value: Value, body: Body, diags: Diagnos
 }
 
 /**
- * Report a root output whose readers would get replaced bytes, and return whether it is one. An attribute passes if its object
- * has the same data in Base64, so that a whole `local_file` can be an output.
+ * Report a root output that selects a damaged string, and return whether it does: its readers would pass replaced bytes on.
+ * A whole resource or data source passes, because its other attributes are intact.
  */
-export function refuseDamagedOutput(value: Value, range: SourceRange, diags: DiagnosticSink): boolean {
-  if (!hasDamagedString(value) || damagedPaths(value).every((path) => hasBase64Twin(value, path))) return false;
+export function refuseDamagedOutput(
+  value: Value,
+  range: SourceRange,
+  { schemas, modules }: Pick<Run, "schemas" | "modules">,
+  diags: DiagnosticSink,
+): boolean {
+  if (!hasDamagedString(value)) return false;
+  const shapes = [...modulesIn(modules.root.node)]
+    .flatMap(({ module }) => [...module.managedResources.values(), ...module.dataResources.values()])
+    .flatMap((block) => resourceSchema(schemas, block.provider, block) ?? [])
+    .map(({ block }) => [...block.attributes.keys(), ...block.blockTypes.keys()]);
+  if (damagedPaths(value).every((path) => shapes.some((names) => leadsThrough(names, value, path)))) return false;
   diags.add(damagedStringError(range));
   return true;
 }
 
-function hasBase64Twin(value: Value, path: Path): boolean {
-  const last = path.at(-1);
-  if (last?.kind !== "attribute") return false;
-  return applyPath(value, [...path.slice(0, -1), attributeStep(`${last.name}_base64`)]).kind === "known";
+/** Whether `path` selects one of `names` from an object that has them all. */
+function leadsThrough(names: readonly string[], value: Value, path: Path): boolean {
+  return path.some((step, index) => {
+    if (step.kind !== "attribute" || !names.includes(step.name)) return false;
+    const owner = applyPath(value, path.slice(0, index));
+    return "type" in owner && names.every((name) => owner.type.kind === "object" && owner.type.attributes.has(name));
+  });
 }
 
 /**
