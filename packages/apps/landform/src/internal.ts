@@ -12,6 +12,7 @@ export {
   discardInKept,
   type ExtraFlags,
   type FlagCommand,
+  hideKeys,
   isSafeToRepeat,
   type KeptState,
   type PendingRecovery,

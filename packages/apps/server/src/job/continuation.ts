@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { changesBeyondReview, type PlannedRoot, toRecordedRoot } from "@landform/ci";
 import { abridge } from "@landform/diagnostics";
 import type { Diagnostic, LandformPlan, PlanDocument } from "landform";
-import { contentOf, isSafeToRepeat, repeatRiskAt, type TiedChanges } from "landform/internal";
+import { contentOf, hideKeys, isSafeToRepeat, repeatRiskAt, type TiedChanges } from "landform/internal";
 
 type ResourceChange = NonNullable<PlanDocument["resource_changes"]>[number];
 
@@ -43,11 +43,26 @@ export function unknownOutcomes(open: readonly OpenOperation[], plan: PlanDocume
     action === "create" ? !found.has(address) : action === "replace" || planned.has(address),
   );
   if (unknown.length === 0) return undefined;
-  const list = listOf(unknown.map(({ address, action }) => `${address} (${action})`));
-  const advice = unknown.every(({ isLocal }) => isLocal)
-    ? "These objects cannot exist twice, but their provisioners or actions may have run, or other objects may hold their values. Check that before you approve."
-    : "Look for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice.";
-  return `An apply was interrupted, and it is not known how these operations ended:\n${list}\n${advice} If you have dealt with them, you can also discard this run and dismiss the notice on the workspace's page.`;
+  const section = (group: readonly OpenOperation[], advice: string) =>
+    group.length === 0 ? [] : `${listOf(group.map(({ address, action }) => `${address} (${action})`))}\n${advice}`;
+  const { local = [], remote = [] } = Object.groupBy(unknown, ({ isLocal }) => (isLocal ? "local" : "remote"));
+  const sections = [
+    section(
+      remote,
+      "Look for these objects. If one was created, delete it before you approve, or discard this run and import it. Otherwise it is created twice.",
+    ),
+    section(
+      local,
+      "These objects cannot exist twice, but their provisioners or actions may have run, or other objects may hold their values. Check that before you approve.",
+    ),
+  ].flat();
+  return `An apply was interrupted, and it is not known how these operations ended:\n${sections.join("\n\n")} If you have dealt with them, you can also discard this run and dismiss the notice on the workspace's page.`;
+}
+
+/** `reason` without the secret instance keys of `plan`. It reaches logs, notifications and pull requests. */
+export function shownReason(reason: string, plan: LandformPlan): string {
+  const content = contentOf(plan);
+  return content === undefined ? reason : hideKeys(reason, content.project);
 }
 
 export interface ComparedPlan {

@@ -10,6 +10,7 @@ import {
   finishedObjects,
   openOperations,
   requestedReplacements,
+  shownReason,
   unapprovedChanges,
   unknownOutcomes,
 } from "./continuation.js";
@@ -262,7 +263,7 @@ async function keepPlan(
     changedAddresses,
     changedOutputs,
     failedChecks,
-    holdReason,
+    holdReason: holdReason && shownReason(holdReason, plan),
     remainder,
   };
 }
