@@ -73,13 +73,13 @@ describe("a run that is killed", () => {
     await box.run(["apply", "-auto-approve", "-target=terraform_data.a"]);
     await box.run(["apply", "-auto-approve"]);
     box.write({ "terraform.tfstate": "", "main.tf": 'resource "terraform_data" "c" {}\n' });
-    const block = /import \{\n +to = terraform_data\.b\n +id = "[-0-9a-f]{36}"\n +\}/;
+    const listed = /-adopt":\n +- terraform_data\.b\n/;
     const { stdout } = await box.run(["apply", "-auto-approve", "-no-color"]);
     expect([stdout, stdout]).toEqual([
-      expect.stringMatching(block),
+      expect.stringMatching(listed),
       expect.stringContaining("1 added, 0 changed, 0 destroyed"),
     ]);
-    expect((await box.run(["state", "recover"])).stdout).toMatch(block);
+    expect((await box.run(["state", "recover"])).stdout).toMatch(listed);
     expect((await box.run(["state", "recover", "-adopt"])).stdout).toBe(
       "Adopted terraform_data.b\nNothing is pending.\n",
     );

@@ -147,7 +147,12 @@ function show(
     ...listed("An apply found these objects wrong. Repair them, or accept each with -discard ADDRESS:", unconfirmed),
   ];
   const text = parts.length === 0 ? none : parts.join("\n\n");
-  const pending = objects.map(({ importBlock, ...object }) => ({ ...object, import_block: importBlock }));
+  const pending = objects.map(({ address, id, conflict, importBlock }) => ({
+    address,
+    id,
+    conflict,
+    import_block: importBlock,
+  }));
   const fields = {
     type: "pending_recovery",
     recoverable,

@@ -29,17 +29,28 @@ export async function interruptionNotice(request: AuthenticatedRequest & InWorks
   return notice("attention", html`<b>An apply was interrupted.</b> ${text}`, button);
 }
 
-function describe({ recoverable, objects, unknown }: PendingRecovery): Html {
+function describe(pending: PendingRecovery): Html {
+  const { recoverable, objects, unknown } = pending;
   const [created, doubtful] = [objects.map(({ address }) => address), unknown.map(({ address }) => address)];
-  // The page has no configuration, so it cannot tell whether a block has a provisioner.
-  const advice =
-    created.length > 0 || doubtful.some((address) => repeatRiskAt(address) === "duplicate")
-      ? "Import the objects that exist, or delete them and dismiss this notice. Until then, applies wait for a person."
-      : "Such objects cannot exist twice, so the next apply creates them again. It waits for a person only if one has a provisioner or an action.";
   return html`${sentence("The next run records its changes to", recoverable)}
     ${sentence("It created objects that the state lacks:", created)}
     ${sentence("It may have created", doubtful)}
-    ${created.length + doubtful.length > 0 && advice}`;
+    ${created.length + doubtful.length > 0 && interruptionAdvice(pending)}`;
+}
+
+/** What to do about the objects of an interrupted apply. */
+export function interruptionAdvice({ objects, unknown }: Pick<PendingRecovery, "objects" | "unknown">): string {
+  const steps = [
+    objects.some(({ conflict }) => conflict === undefined) &&
+      'If the created objects still belong here, add them with "landform state recover -adopt".',
+    (objects.some(({ canExistTwice }) => canExistTwice) ||
+      unknown.some(({ address }) => repeatRiskAt(address) === "duplicate")) &&
+      "Import the objects that exist in your cloud, or delete them.",
+  ].filter(Boolean);
+  if (steps.length > 0 || objects.length > 0)
+    return [...steps, "Dismiss this notice to forget the rest. Until then, applies wait for a person."].join(" ");
+  // The page has no configuration, so it cannot tell whether a block has a provisioner.
+  return "Such objects cannot exist twice, so the next apply creates them again. It waits for a person only if one has a provisioner or an action.";
 }
 
 function sentence(start: string, addresses: readonly string[]): Html | false {

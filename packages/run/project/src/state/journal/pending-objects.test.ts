@@ -1,7 +1,8 @@
+import { impliedProvider } from "@landform/addrs";
 import { expect, it } from "vitest";
-import { placeOf } from "../../../../../../tests/support/journal-notation.js";
+import { recordOf } from "../../../../../../tests/support/journal-notation.js";
 import { stateWith } from "../../../../../../tests/support/marks-notation.js";
-import { pendingObject } from "./pending-objects.js";
+import { describeObjects, pendingObject } from "./pending-objects.js";
 
 const secret = "s3cr3t-1";
 
@@ -20,6 +21,19 @@ it.each([
   ["it has an ordinary part of a map", { id: "eu-1/db", data: { at: "eu-1", key: secret }, sensitive: ["data"] }, true],
 ])("the ID of a pending object, if %s", (_, attributes, isShown) => {
   const object = stateWith({ a: attributes }).resources.get("test_a.a").instances.get(undefined).current;
-  const { id, importBlock } = pendingObject({ record: { ...placeOf("a"), object } });
+  const { id, importBlock } = pendingObject({ record: { ...recordOf("a=1"), object } });
   expect([id, importBlock !== undefined]).toEqual([isShown ? attributes.id : undefined, isShown]);
+});
+
+it("advises an import only for an object that can exist twice", () => {
+  const pending = (name, conflict) => {
+    const provider = { config: { module: [], provider: impliedProvider(name, "registry.terraform.io") } };
+    return pendingObject({ record: { ...recordOf(`${name}_id.a=1`), provider }, conflict });
+  };
+  expect(describeObjects([pending("aws"), pending("random"), pending("time", "time_id.a")])).toEqual([
+    expect.stringContaining("Import those"),
+    '  import {\n    to = aws_id.a\n    id = "1"\n  }',
+    expect.stringMatching(/-adopt":\n {2}- random_id\.a$/),
+    expect.stringMatching(/:\n {2}- time_id\.a \(id "1"\): the state has another object there$/),
+  ]);
 });

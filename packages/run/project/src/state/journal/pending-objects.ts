@@ -2,6 +2,7 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import { type Path, plainKey } from "@landform/cty";
 import { type Diagnostic, isRecord } from "@landform/diagnostics";
 import { commandFor, commandOf, type Dialect } from "@landform/dialect";
+import { canExistTwice } from "@landform/engine";
 import { quoteText } from "@landform/hcl";
 import { copyFinder } from "@landform/plan";
 import { identityOf, type StoredObject, type UntrackedObject } from "@landform/state";
@@ -15,7 +16,9 @@ export interface PendingObject {
   readonly id: string | undefined;
   /** Why it cannot be adopted. */
   readonly conflict: string | undefined;
-  /** Undefined with a conflict, and if nothing that may be shown identifies it. */
+  /** False for an object such as a `random_id`, whose values only the journal has. Adopt it: an import would lose them. */
+  readonly canExistTwice: boolean;
+  /** Undefined with a conflict, if it cannot exist twice, and if nothing that may be shown identifies it. */
   readonly importBlock: string | undefined;
 }
 
@@ -24,25 +27,30 @@ export function pendingObject({ record, conflict: other }: UntrackedObject): Pen
   const id = visibleId(record.object);
   const identifier = id === undefined ? identityArgument(record.object) : `id = ${literal(id)}`;
   const conflict = other && (other === address ? "the state has another object there" : `${other} has the same ID`);
-  const importBlock =
-    conflict || identifier === undefined ? undefined : `import {\n  to = ${address}\n  ${identifier}\n}`;
-  return { address, id, conflict, importBlock };
+  const isRemote = canExistTwice(record.provider.config.provider);
+  const isImportable = isRemote && conflict === undefined && identifier !== undefined;
+  const importBlock = isImportable ? `import {\n  to = ${address}\n  ${identifier}\n}` : undefined;
+  return { address, id, conflict, canExistTwice: isRemote, importBlock };
 }
 
 /** Paragraphs about these objects. Each line of a block is indented, which keeps views from wrapping it. */
 export function describeObjects(objects: readonly PendingObject[]): readonly string[] {
   const blocks = objects.flatMap(({ importBlock }) => importBlock?.replaceAll(/^/gm, "  ") ?? []);
-  const others = objects
-    .filter(({ importBlock }) => importBlock === undefined)
-    .map(({ address, id, conflict = "it has no ID that can be shown" }) => {
-      return `  - ${address}${id === undefined ? "" : ` (id ${literal(id)})`}: ${conflict}`;
-    });
+  const { local = [], others = [] } = Object.groupBy(
+    objects.filter(({ importBlock }) => importBlock === undefined),
+    (object) => (object.canExistTwice || object.conflict !== undefined ? "others" : "local"),
+  );
+  const reasons = others.map(({ address, id, conflict = "it has no ID that can be shown" }) => {
+    return `  - ${address}${id === undefined ? "" : ` (id ${literal(id)})`}: ${conflict}`;
+  });
   const imports = `It created these objects, which the state lacks. Import those that still belong here; some resource types expect another form of ID:`;
+  const adoptions = `It created these objects, whose values only its journal has. If they still belong here, add them with "state recover -adopt":`;
   return [
     ...(blocks.length === 0 ? [] : [imports, ...blocks]),
-    ...(others.length === 0
+    ...(local.length === 0 ? [] : [[adoptions, ...local.map(({ address }) => `  - ${address}`)].join("\n")]),
+    ...(reasons.length === 0
       ? []
-      : [`It created these objects, for which there is no import block:\n${others.join("\n")}`]),
+      : [`It created these objects, for which there is no import block:\n${reasons.join("\n")}`]),
   ];
 }
 

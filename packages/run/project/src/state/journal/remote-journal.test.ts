@@ -260,7 +260,7 @@ describe("side objects", () => {
       const before = left.state;
       const { objects, unknown, diagnostics } = await recover(left);
       expect([objects.size, unknown.length, left.state]).toEqual([0, 4, before]);
-      expect(diagnostics[0]?.detail).toMatch(/import \{\n +to = terraform_data\.a\[0\]\n +id = "[-0-9a-f]{36}"\n/);
+      expect(diagnostics[0]?.detail).toMatch(/-adopt":\n +- terraform_data\.a\[0\]\n/);
       expect((await recover(left)).diagnostics).toEqual(diagnostics);
     },
   );

@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { interruptionAdvice } from "./interruption-notice.js";
+
+const created = (address, canExistTwice) => ({ objects: [{ address, canExistTwice }], unknown: [] });
+const doubtful = (address) => ({ objects: [], unknown: [{ address, action: "create" }] });
+
+it.each([
+  [created("random_id.a", false), ["-adopt", "Dismiss"]],
+  [created("aws_vpc.a", true), ["-adopt", "Import", "Dismiss"]],
+  [doubtful("aws_vpc.a"), ["Import", "Dismiss"]],
+  [doubtful("random_id.a"), ["creates them again"]],
+])("the advice on %j has %j", (pending, want) => {
+  expect(interruptionAdvice(pending).match(/-adopt|Import|Dismiss|creates them again/g)).toEqual(want);
+});
