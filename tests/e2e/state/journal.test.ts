@@ -149,7 +149,7 @@ describe("a run that is killed", () => {
     expect((await box.run(["init", "-force-copy"])).code).toBe(0);
     for (const flag of ["-lock=true", "-lock=false", "-lock=true"])
       expect((await box.run(["plan", "-no-color", flag])).stdout).toContain(
-        "are not in the state:\n  - time_sleep.s (create)",
+        "create them again:\n  - time_sleep.s (create)",
       );
   });
 
