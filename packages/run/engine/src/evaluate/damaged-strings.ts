@@ -1,6 +1,6 @@
 // Expressions may read and hash a string that is not UTF-8. These checks refuse it where it would reach an object.
 import { expressionsInBody } from "@landform/analysis";
-import type { ResourceConfig } from "@landform/config";
+import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { applyPath, damagedPaths, hasDamagedString, type Path, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import {
@@ -13,8 +13,7 @@ import {
   walkExpressions,
 } from "@landform/hcl";
 import { modulesIn } from "../config-tree.js";
-import { resourceSchema } from "../providers/schemas.js";
-import type { Run } from "../walk/run.js";
+import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import { rangeAtPath } from "./range-at-path.js";
 
 /** Report the damaged strings in `value`, which has the arguments of `body`. */
@@ -30,11 +29,12 @@ export function checkArgumentsForDamage(value: Value, body: Body, diags: Diagnos
 export function refuseDamagedOutput(
   value: Value,
   range: SourceRange,
-  { schemas, modules }: Pick<Run, "schemas" | "modules">,
+  root: ModuleNode,
+  schemas: SchemaSource,
   diags: DiagnosticSink,
 ): boolean {
   if (!hasDamagedString(value)) return false;
-  const shapes = [...modulesIn(modules.root.node)]
+  const shapes = [...modulesIn(root)]
     .flatMap(({ module }) => [...module.managedResources.values(), ...module.dataResources.values()])
     .flatMap((block) => resourceSchema(schemas, block.provider, block) ?? [])
     .map(({ block }) => [...block.attributes.keys(), ...block.blockTypes.keys()]);

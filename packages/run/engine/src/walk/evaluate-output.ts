@@ -67,7 +67,7 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     const value = planned ?? outputValue(config, scope, diags);
     checkDependsOn(config.dependsOn, scope, diags);
     if (value === undefined || !mayLeave(value, config, isRoot, run, diags)) continue;
-    if (isRoot && refuseDamagedOutput(value, config.expression.range, run, diags)) continue;
+    if (isRoot && refuseDamagedOutput(value, config.expression.range, module.node, run.schemas, diags)) continue;
     effects.push({
       kind: "namedValue",
       of: "output",
