@@ -15,7 +15,7 @@ export const terminalExceptions = [
 ];
 
 /** For `--store=http,s3,s3-limited,server`. */
-export const pipelineExceptions = [];
+export const pipelineExceptions = [{ cases: [2003], fault: /^mask in show -markdown,/, reason: omittedElements }];
 
 export const serverExceptions = [
   { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },

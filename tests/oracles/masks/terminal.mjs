@@ -27,13 +27,15 @@ export async function playInTerminal(story, sets, runner, terraformsFirst, store
     // A unit resolves a relative path inside its checkout.
     const saved = stored ? path.join(root.top, "saved") : "../saved";
     await root.view("show after the edit", ["show"]);
+    // A server lists each snapshot of a local apply as a change, so the last change may be only a part of it.
+    const since = stored?.hasHistory ? [/"serial": *(\d+)/.exec(await root.run(["state", "pull"]))[1]] : [];
     await root.view("plan", ["plan", `-out=${saved}`]);
     if (!root.isTerraform) await root.view("show -markdown", ["show", "-markdown", saved]);
     await root.view("apply", ["apply", saved]);
     await root.view("show", ["show"]);
     await root.view("output", ["output"]);
     const hasHistory = stored ? stored.hasHistory : !root.isTerraform;
-    if (hasHistory) await root.view("state diff", ["state", "diff"]);
+    if (hasHistory) await root.view("state diff", ["state", "diff", ...since]);
     if (hasHistory && story.watched) await root.view("state history", ["state", "history", story.watched]);
     return { views: root.views, first };
   } finally {
