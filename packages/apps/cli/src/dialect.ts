@@ -8,6 +8,7 @@ import {
 } from "@landform/project";
 import type { ProcessEnvironment } from "@landform/system";
 import type { GlobalOptions } from "./arguments/global-options.js";
+import { familyHasTrait } from "./command-traits.js";
 
 interface Invocation extends Pick<ChooseDialectOptions, "searches">, Pick<StateReach, "siblings"> {
   readonly program: string;
@@ -33,26 +34,9 @@ export async function dialectForCommand(
   const isForAllRoots = args.some((argument) => /^--?all(?:=true)?$/.test(argument));
   const isAsked = Boolean(options.dialect ?? env.LANDFORM_DIALECT);
   const ignoresFiles =
-    !options.version && (options.help || name === undefined || withoutRootModule.has(name) || isForAllRoots);
+    !options.version && (options.help || name === undefined || familyHasTrait(name, "anyRelease") || isForAllRoots);
   return ignoresFiles && !isAsked ? { ...choice, diagnostics: [] } : choice;
 }
-
-/** These work whatever release the files here ask for. */
-const withoutRootModule: ReadonlySet<string> = new Set([
-  "ci",
-  "fmt",
-  "lint",
-  "login",
-  "logout",
-  "lsp",
-  "migrate",
-  "server",
-  "uses",
-  "worker",
-  "worker-job",
-]);
-
-const opensState = /^(apply|console|destroy|graph|import|output|plan|query|refresh|show|state|taint|untaint|why)$/;
 
 function stateAccess(
   [name = "", ...args]: readonly string[],
@@ -66,7 +50,7 @@ function stateAccess(
   if (name !== "init") {
     // A saved plan brings its release with it, and is shown without a backend.
     const showsFile = name === "show" && args.some((argument) => /^([^-]|--?(plan|config|module)\b)/.test(argument));
-    return opensState.test(name) && !showsFile ? {} : undefined;
+    return familyHasTrait(name, "dialectFromState") && !showsFile ? {} : undefined;
   }
   const variables = values.flatMap(([flag, value]): readonly VariableOption[] => {
     if (flag === "var-file") return [{ kind: "file", path: path.resolve(directory, value) }];

@@ -5,6 +5,7 @@ import { isReadOnlyMode } from "@landform/system";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import { similarCommand } from "./arguments/similar-command.js";
 import type { CommandContext } from "./command.js";
+import { hasTrait } from "./command-traits.js";
 import { renderCommandList, renderCommandsByTask, renderFamily, renderFirstPage } from "./commands/command-list.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
 import { plainCommandContext } from "./plain-environment.js";
@@ -14,7 +15,7 @@ import { stacksFolderError } from "./stacks-folder.js";
 import { unitFileFor } from "./unit/unit-file.js";
 import { renderUsage } from "./views/usage.js";
 import { withJsonLog } from "./with-json-log.js";
-import { writingCommandRefusal } from "./writing-commands.js";
+import { onlyReadsState, writingCommandRefusal } from "./writing-commands.js";
 
 /** Run the command that `options` name, or list the commands. Returns the exit code. */
 export async function dispatch(context: CommandContext, options: GlobalOptions): Promise<number> {
@@ -79,7 +80,7 @@ async function runCommand(
   const asksHelp = help || args.some((argument) => /^--?(help|h)$/.test(argument));
   const writing = isReadOnlyMode(context.env) && !asksHelp ? writingCommandRefusal(name, args) : undefined;
   if (writing !== undefined) {
-    const view = /^(?:apply|destroy|refresh)$/.test(name) ? await withJsonLog(context, args) : context;
+    const view = hasTrait(name, "applies") ? await withJsonLog(context, args) : context;
     return (await import("./views/report.js")).reportError(view, writing.summary, writing.detail);
   }
   const all = await allRootsCommand(name, args, (inner, own) => runCommand(entry, name, own, false, inner));
@@ -95,21 +96,20 @@ async function runCommand(
     (await workspaceNameError(name, context)) ?? (all ? undefined : await stacksFolderError(name, args, context));
   if (problem !== undefined)
     return (await import("./views/report.js")).reportError(context, problem.summary, problem.detail);
-  if (evaluatingCommands.has(name) && isLaterThanKnown(context.dialect))
+  if (hasTrait(name, "notesLaterRelease") && isLaterThanKnown(context.dialect))
     context.terminal.err(`${laterThanKnownText(context.dialect)}\n`);
-  const own = { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) };
+  const own = { ...context, spacedDiagnostics: hasTrait(name, "spaced"), printsDocument: hasTrait(name, "document") };
   const unitFile = unitFileFor(name, args, context);
   const run = async (given: CommandContext): Promise<number> => {
     const { environment } = given;
-    // `compare` opens the environment itself, in a copy of the code. `uses` takes only its name.
-    if (environment !== undefined && name !== "compare" && name !== "uses") {
+    if (environment !== undefined && !hasTrait(name, "opensEnvironment")) {
       const { isEnvironmentRefused, runInEnvironment, showOverridesOfEnvironment } = await import(
         "./groups/all-roots.js"
       );
       await showOverridesOfEnvironment(given, environment, name);
       if (await isEnvironmentRefused(environment, name, given)) return 1;
       if (unitFile === undefined)
-        return runInEnvironment(environment, name, (inner) => command.run(inner, args), given);
+        return runInEnvironment(environment, name, (inner) => command.run(inner, args), forStage(name, args, given));
     }
     if (unitFile === undefined) {
       const inner = all ? given : await plainCommandContext(name, args, given);
@@ -131,10 +131,17 @@ async function runCommand(
   return withTrace(own, name.replace("_", " "), run);
 }
 
+/** Opening a state can create its workspace, so a command that only reads could bring back a destroyed stage. */
+function forStage(name: string, args: readonly string[], context: CommandContext): CommandContext {
+  const isStage = context.environment?.root.settings.isStage === true;
+  if (!isStage || !onlyReadsState(name, args)) return context;
+  return { ...context, forProjects: { ...context.forProjects, readOnlyBackend: true } };
+}
+
 async function workspaceNameError(name: string, { env, dialect }: CommandContext): Promise<Diagnostic | undefined> {
-  if (withoutState.has(name)) return undefined;
+  if (hasTrait(name, "standalone")) return undefined;
   const isFromVariable = Boolean(env.TF_WORKSPACE);
-  const checksSelection = hasFeature(dialect, "selectedWorkspaceChecked") && !changesSelection.test(name);
+  const checksSelection = hasFeature(dialect, "selectedWorkspaceChecked") && !hasTrait(name, "selectsWorkspace");
   if (!isFromVariable && !checksSelection) return undefined;
   const workspace = await currentWorkspace(env);
   if (isWorkspaceName(workspace)) return undefined;
@@ -148,49 +155,9 @@ async function workspaceNameError(name: string, { env, dialect }: CommandContext
   };
 }
 
-/** The commands that a user needs in order to leave an invalid workspace. `workspace select` may ask for `init` first. */
-const changesSelection = /^(?:init|(?:workspace|env)_(?:select|new|list|delete))$/;
-
-/** The commands that say so if the dialect's rules are older than the release that was asked for. */
-const evaluatingCommands: ReadonlySet<string> = new Set(["init", "validate", "plan", "apply", "destroy", "test"]);
-
 function asksForTraces({ OTEL_TRACES_EXPORTER = "", OTEL_SDK_DISABLED = "" }: CommandContext["env"]): boolean {
   return OTEL_TRACES_EXPORTER.split(",").some((name) => name.trim() === "otlp") && !/^true$/i.test(OTEL_SDK_DISABLED);
 }
-
-/** The commands whose diagnostics the reference tools still show in their older way. */
-const spaced =
-  /^(?:console|fmt|force-unlock|get|graph|import|login|logout|providers|state|taint|untaint|version|workspace|env)(?:_|$)/;
-
-const documentCommands: ReadonlySet<string> = new Set([
-  "adopt",
-  "compare",
-  "drift",
-  "graph",
-  "modules",
-  "moves",
-  "providers_schema",
-  "show",
-  "state_pull",
-  "uses",
-  "why",
-]);
-
-/** The commands that use no workspace. */
-const withoutState: ReadonlySet<string> = new Set([
-  "fmt",
-  "lint",
-  "login",
-  "logout",
-  "lsp",
-  "version",
-  "metadata_functions",
-  "migrate",
-  "new",
-  "server",
-  "uses",
-  "worker",
-]);
 
 const strayFlags =
   "Invalid flags before the subcommand. Only global options such as -chdir go\nthere: move the others after it.\n";

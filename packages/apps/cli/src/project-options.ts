@@ -19,7 +19,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
     async findStage(run) {
       const { environment } = context;
       const mayBeStage = environment ? environment.root.settings.isStage : isBelowRootsFile(run.directory);
-      return mayBeStage ? (await import("./groups/all-roots.js")).findStage(run) : undefined;
+      return mayBeStage ? (await context.loadMultiRootChecks()).findStage(run) : undefined;
     },
     showSensitive: context.showSensitive,
     onNotice: showNotice({ ...context, printsDocument: true }),

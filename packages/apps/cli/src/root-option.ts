@@ -9,12 +9,7 @@ import type { ProcessEnvironment } from "@landform/system";
 import { takeFlags } from "@landform/system";
 import { type GlobalOptions, severalRoots } from "./arguments/global-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";
-import { withAllRoots } from "./shared-options.js";
-
-/** These select among many roots with a `-root` of their own. */
-const withOwnRoot = /^(?:ci|stack)$/;
-/** These have no use for an environment, so the option only changes their directory. */
-const withoutEnvironment = /^(?:fmt|lint|login|logout|lsp|migrate|server|worker|find|list|hcl)$/;
+import { familyHasTrait, hasTrait } from "./command-traits.js";
 
 /** The commands that take `ROOT:ADDRESS` for `-root=ROOT ADDRESS`, with the number of their operands that are addresses. */
 const addressCounts: ReadonlyMap<string, number> = new Map([
@@ -24,20 +19,15 @@ const addressCounts: ReadonlyMap<string, number> = new Map([
   ["why", 1],
 ]);
 
-/** Whether `-root` may follow the command's name. */
-export function takesRootOption(command: string): boolean {
-  return !withoutEnvironment.test(command);
-}
-
 /** Put `-root` where the command reads it: users write it before or after the command's name. */
 export function placeRootOption(options: GlobalOptions, commandLength: number): GlobalOptions {
   const { root, rest } = options;
   const [name = ""] = rest;
-  if (withOwnRoot.test(name) || takeSwitch(rest, "all").value === true) {
+  if (familyHasTrait(name, "ownRoot") || takeSwitch(rest, "all").value === true) {
     const { root: _, ...others } = options;
     return root === undefined ? options : { ...others, rest: rest.toSpliced(commandLength, 0, `-root=${root}`) };
   }
-  if (withoutEnvironment.test(name) || !rest.some((word) => /^--?root(?:=|$)/.test(word))) return options;
+  if (familyHasTrait(name, "noRoot") || !rest.some((word) => /^--?root(?:=|$)/.test(word))) return options;
   const { taken, rest: own } = takeFlags(rest, ["root"]);
   const [first, ...others] = new Set([root ?? [], taken.map(({ value }) => value)].flat());
   if (others.length > 0) return { ...options, error: severalRoots };
@@ -71,13 +61,13 @@ export async function placeOfCommand(
   const { openEnvironment } = await import("./groups/all-roots.js");
   const [command = "", member] = options.rest;
   const use = {
-    takesAll: withAllRoots.test(command) || withAllRoots.test(`${command}_${member}`),
+    takesAll: hasTrait(command, "-all") || hasTrait(`${command}_${member}`, "-all"),
     destroys: command === "destroy" || takeSwitch(options.rest, "destroy").value === true,
     isListedName: typed.root === undefined,
   };
   const { value: environment, ...failure } = await openEnvironment(options.root, directory, env, use);
   if (environment === undefined) return { directory, env, options, failure };
-  const backendConfig = command === "init" ? environment.backendConfig : [];
+  const backendConfig = hasTrait(command, "initsBackend") ? environment.backendConfig : [];
   const rest = options.rest.toSpliced(1, 0, ...backendConfig.map((each) => `-backend-config=${each}`));
   return { directory: environment.directory, env: environment.env, options: { ...options, rest }, environment };
 }

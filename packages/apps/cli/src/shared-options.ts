@@ -4,6 +4,7 @@ import type { OptionHelp } from "./arguments/help.js";
 import { variableOptions } from "./arguments/variable-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command } from "./command.js";
+import { hasTrait } from "./command-traits.js";
 import { report } from "./views/report.js";
 
 /** An option that many commands accept. It is removed from the arguments, and takes effect through the context. */
@@ -34,29 +35,23 @@ export async function allRootsCommand(
   args: readonly string[],
   runHere: Command["run"],
 ): Promise<Command | undefined> {
-  if (!withAllRoots.test(name) || takeSwitch(args, "all").value !== true) return undefined;
+  if (!hasTrait(name, "-all") || takeSwitch(args, "all").value !== true) return undefined;
   const { usage, run } = (await import("./groups/all-roots.js")).commandForAllRoots(name, runHere);
   const plain = allRoots.wrap(run, name);
-  return { usage, run: showingValues.test(name) ? showSensitive.wrap(plain, name) : plain };
+  return { usage, run: hasTrait(name, "-show-sensitive") ? showSensitive.wrap(plain, name) : plain };
 }
-
-export const withAllRoots =
-  /^(?:init|validate|fmt|lint|modules|providers|types|plan|apply|destroy|output|graph|drift|moves|show|why|state_history|state_list|state_locks|workspace_list|providers_lock|modules_lock|upgrade|render|backend_bootstrap)$/;
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */
 const allRoots: SharedOption = {
   help: [{ flag: "-all", text: "Work on every root module below this directory. For its options, add -help." }],
-  appliesTo: (command) => withAllRoots.test(command),
+  appliesTo: (command) => hasTrait(command, "-all"),
   wrap: (run) => (context, argv) => run(context, takeSwitch(argv, "all").rest),
 };
 
-/** These take `-show-sensitive` in every dialect, because landform hides more than Terraform does. */
-const showingValues =
-  /^(?:plan|apply|destroy|refresh|show|output|state_show|state_diff|state_history|stack_output|console|import)$/;
-
+/** Commands take it in every dialect, because landform hides more than Terraform does. */
 const showSensitive: SharedOption = {
   help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],
-  appliesTo: (command) => showingValues.test(command),
+  appliesTo: (command) => hasTrait(command, "-show-sensitive"),
   wrap: (run) => async (context, argv) => {
     const { value = context.showSensitive, rest } = takeSwitch(argv, "show-sensitive");
     if (value && isReadOnlyMode(context.env)) {
@@ -69,7 +64,7 @@ const showSensitive: SharedOption = {
 
 const lint: SharedOption = {
   help: [{ flag: "-lint=RULES", text: 'Warn of what these lint rules find, as in "all,!core:unused-local".' }],
-  appliesTo: (command) => /^(?:validate|plan|apply|destroy|refresh)$/.test(command),
+  appliesTo: (command) => hasTrait(command, "-lint"),
   wrap: (run) => async (context, argv) => {
     const { taken, rest } = takeFlags(argv, ["lint"]);
     if (taken.length === 0) return run(context, argv);
@@ -90,15 +85,9 @@ const tofuView: SharedOption = {
       text: 'Which modules may cause deprecation warnings: "all" (the default), "local" or "none".',
     },
   ],
-  appliesTo: (command, dialect) =>
-    hasFeature(dialect, "viewOptions") && /^(?:plan|apply|destroy|refresh)$/.test(command),
+  appliesTo: (command, dialect) => hasFeature(dialect, "viewOptions") && hasTrait(command, "-concise"),
   wrap: (run) => run,
 };
-
-/** Commands that need variables only to find modules, and those that need them only to find the state. */
-const loadingModules =
-  /^(?:get|graph|modules(?:_lock)?|providers(?:_.+)?|show|state_(?:diff|history|mv|pull|push|recover|replace-provider|rm|show)|taint|validate)$/;
-const openingBackend = /^(?:force-unlock|login|output|state_list|state_locks|untaint|(?:env|workspace)_.+)$/;
 
 const earlyVariables: SharedOption = {
   help: [
@@ -106,9 +95,9 @@ const earlyVariables: SharedOption = {
     { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
   ],
   appliesTo: (command, dialect) =>
-    command === "init" ||
-    (hasFeature(dialect, "earlyVariables") && loadingModules.test(command)) ||
-    (hasFeature(dialect, "stateVariableFlags") && openingBackend.test(command)),
+    hasTrait(command, "initsBackend") ||
+    (hasFeature(dialect, "earlyVariables") && hasTrait(command, "moduleVariables")) ||
+    (hasFeature(dialect, "stateVariableFlags") && hasTrait(command, "backendVariables")),
   wrap: (run) => async (context, argv) => {
     const { taken, rest } = takeFlags(argv, ["var", "var-file"]);
     const { options, diagnostics } = variableOptions(taken, context);
@@ -119,12 +108,9 @@ const earlyVariables: SharedOption = {
   },
 };
 
-const withoutJsonInto =
-  /^(?:adopt|compare|drift|fmt|graph|lint|metadata_functions|modules(?:_lock)?|new|providers|providers_schema|push|query|state_(?:diff|history|identities|locks|pull)|synth|types|upgrade|version|why|(?:env|workspace)_show)$/;
-
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],
-  appliesTo: (command, dialect) => hasFeature(dialect, "jsonInto") && !withoutJsonInto.test(command),
+  appliesTo: (command, dialect) => hasFeature(dialect, "jsonInto") && hasTrait(command, "-json-into"),
   wrap: (run) => async (context, argv) => {
     const { taken, rest } = takeFlags(argv, ["json-into"]);
     const file = taken.at(-1)?.value ?? "";

@@ -4,6 +4,7 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { readOnlyRefusal, takeFlags } from "@landform/system";
 import { takeSwitch } from "./arguments/view-flags.js";
+import { type CommandWith, hasTrait } from "./command-traits.js";
 
 interface WritingCommand {
   /** Completes "which …". */
@@ -19,6 +20,13 @@ export function writingCommandRefusal(name: string, args: readonly string[]): Di
   const found = writingCommands.get(command);
   if (found === undefined || found.onlyReads?.(args) === true) return undefined;
   return readOnlyRefusal(`run "${command.replace("_", " ")}", which ${found.effect}`, found.advice);
+}
+
+/** Whether a command leaves the state and its lock alone with these arguments. */
+export function onlyReadsState(name: string, args: readonly string[]): boolean {
+  return (
+    hasTrait(name, "readsState") || hasTrait(name, "noState") || writingCommands.get(name)?.onlyReads?.(args) === true
+  );
 }
 
 function isOn(args: readonly string[], name: string): boolean {
@@ -70,5 +78,5 @@ const writingCommands: ReadonlyMap<string, WritingCommand> = new Map(
     server: servesApplies,
     worker: servesApplies,
     "worker-job": servesApplies,
-  }),
+  } satisfies Record<CommandWith<"writes">, WritingCommand>),
 );

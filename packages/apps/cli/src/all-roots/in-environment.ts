@@ -14,17 +14,9 @@ import { projectOpenerForWatch } from "@landform/multi-root/watch";
 import { openProject, type PlanToReview } from "@landform/project";
 import { takeSwitch } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { hasTrait } from "../command-traits.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
-
-/** The commands that evaluate the configuration, and so need the outputs of other roots. */
-const evaluating = /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|upgrade|moves|why|query)$/;
-const withoutBackend = /^(?:init|validate|get|fmt|lint|test|version|modules(?:_lock)?|providers_.+|synth|types)$/;
-/** These change neither a state nor an object, so they also work in an environment that `plan -all` refuses. */
-const onlyReading =
-  /^(?:output|show|state_(?:list|show|pull|history|diff)|workspace_(?:list|show)|console|graph|providers|why|query)$/;
-/** These must not bring back the workspace of a destroyed stage. */
-const readsStoredState = /^(?:output|show|state_(?:list|show|pull|history|diff))$/;
 
 /** Report why `plan -all` refuses the environment of `-root`, unless the command only reads. Returns whether it does. */
 export async function isEnvironmentRefused(
@@ -33,7 +25,7 @@ export async function isEnvironmentRefused(
   context: CommandContext,
 ): Promise<boolean> {
   const movesState = context.typedArguments?.some((each) => /^--?(?:migrate-state|force-copy)$/.test(each));
-  const mayWrite = movesState || !(withoutBackend.test(name) || onlyReading.test(name));
+  const mayWrite = movesState || hasTrait(name, "locksState");
   return mayWrite && report(context, await environmentRefusals(environment));
 }
 
@@ -45,8 +37,9 @@ export async function runInEnvironment(
   context: CommandContext,
 ): Promise<number> {
   const shared = await projectOptions(context);
-  if (!withoutBackend.test(name) && report(context, await backendProblems(environment, shared))) return 1;
-  const { value: inputs, diagnostics = [] } = evaluating.test(name)
+  const usesBackend = hasTrait(name, "readsState") || hasTrait(name, "locksState");
+  if (usesBackend && report(context, await backendProblems(environment, shared))) return 1;
+  const { value: inputs, diagnostics = [] } = hasTrait(name, "evaluates")
     ? await environmentInputs(environment, {
         dialect: context.dialectChooser.asked,
         program: context.program,
@@ -59,7 +52,6 @@ export async function runInEnvironment(
   const isEnding = environment.deployment?.destroys === true && /^(?:plan|apply)$/.test(name);
   const destroys = isEnding || name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
   if (destroys) report({ ...context, printsDocument: true }, await survivingDependentWarnings(environment));
-  const { isStage } = environment.root.settings;
   const inner: CommandContext = {
     ...context,
     variables: environment.variables,
@@ -74,12 +66,11 @@ export async function runInEnvironment(
       ...inputs?.project,
       instance: environment.instance,
       deployment: environment.deployment,
-      ...(isStage && readsStoredState.test(name) && { readOnlyBackend: true }),
     },
   };
   const exitCode = await run(inner);
   const skipsBackend = context.typedArguments?.some((each) => /^--?(?:backend|cloud)=false$/.test(each));
-  if (name !== "init" || exitCode !== 0 || skipsBackend) return exitCode;
+  if (!hasTrait(name, "initsBackend") || exitCode !== 0 || skipsBackend) return exitCode;
   const { value: project } = await openProject(await projectOptions(inner));
   return report(context, await recordEnvironmentInit(environment, project)) ? 1 : 0;
 }

@@ -24,6 +24,7 @@ import type { OptionHelp, Usage } from "../arguments/help.js";
 import { requestFlagProblems } from "../arguments/plan-arguments.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
+import { hasTrait } from "../command-traits.js";
 import { watchInterrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
 import { RunReport, reportFormats } from "../run-report.js";
@@ -173,7 +174,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         withDependents: common["with-dependents"],
       };
       const selectsByPath =
-        runsOnlySelected.test(name) &&
+        hasTrait(name, "onlySelected") &&
         parsed.args.length === 0 &&
         !furtherSelection.some((each) => parsed.given.has(each));
       const planFile = parsed.args.length === definition.mostArguments ? parsed.args.at(-1) : undefined;
@@ -211,7 +212,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         onSelected: sayOnce,
         onLeftOut: sayOnce,
         continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
-        appliesIgnoreRules: /^(?:plan|apply|destroy)$/.test(name),
+        appliesIgnoreRules: name === "plan" || hasTrait(name, "applies"),
         failsFast: common["fail-fast"],
         rootParallelism: rootParallelism > 0 ? rootParallelism : defaultRootParallelism,
       };
@@ -232,8 +233,6 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
   };
 }
 
-/** These commands need no root besides the selected ones and their dependencies. */
-const runsOnlySelected = /^(?:init|validate|plan|apply|destroy|output)$/;
 /** With these flags, roots that `-root` does not name can matter. */
 const furtherSelection = [
   "filter",

@@ -1,4 +1,5 @@
 // Before a command acts, it says if TF_WORKSPACE or TF_CLI_ARGS redirects one of its environments.
+
 import { escapeLine } from "@landform/diagnostics";
 import {
   findOverrides,
@@ -15,9 +16,8 @@ import {
 } from "@landform/multi-root";
 import { type ProcessEnvironment, splitWords, takeFlags } from "@landform/system";
 import type { CommandContext } from "../command.js";
+import { hasTrait } from "../command-traits.js";
 import { projectOptions } from "../project-options.js";
-
-const withoutState = /^(?:validate|get|fmt|lint|test|version|graph|render|synth|types|modules|providers)(?:_|$)/;
 
 /** For a command in the environment of `-root`. */
 export async function showOverridesOfEnvironment(
@@ -64,7 +64,7 @@ function overridesIn(
   env: ProcessEnvironment,
   commands: readonly string[],
 ): Pick<Overrides, "workspace" | "flags"> | undefined {
-  if (commands.every((name) => withoutState.test(name))) return undefined;
+  if (commands.every((name) => hasTrait(name, "noState") || hasTrait(name, "quietOverrides"))) return undefined;
   const variables = [...commands.map((name) => `TF_CLI_ARGS_${name.replaceAll("-", "_")}`), "TF_CLI_ARGS"];
   const flags = variables.flatMap((variable) => {
     const { taken } = takeFlags(splitWords(env[variable] ?? "") ?? [], [

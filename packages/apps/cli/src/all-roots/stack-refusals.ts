@@ -7,10 +7,7 @@ import { abbreviatedNameList, rootError } from "@landform/repository/roots";
 import { takeFlags, withSlashes } from "@landform/system";
 import { takeSwitch } from "../arguments/view-flags.js";
 import type { CommandContext } from "../command.js";
-
-/** These write `.tf` files, run another tool, or read files that only a module has. */
-const onlyForModules = /^(?:adopt|compare|query|test|upgrade)$/;
-const withoutState = /^(?:get|validate|providers_(?:lock|mirror))$/;
+import { hasTrait } from "../command-traits.js";
 
 /** Why a command cannot run in the Terraform Stack that is the working directory. Undefined if it can. */
 export function refusalInStack(
@@ -19,7 +16,7 @@ export function refusalInStack(
   { environment, forProjects }: CommandContext,
 ): Diagnostic | undefined {
   const generates = takeFlags(args, ["generate-config-out"]).taken.length > 0;
-  if (onlyForModules.test(command) || generates) {
+  if (hasTrait(command, "noStack") || generates) {
     const detail = `${generates ? "-generate-config-out" : command} works on root modules, and this directory is a Terraform Stack.`;
     return rootError("Not supported for a Terraform Stack", detail);
   }
@@ -45,7 +42,7 @@ export function refusalInStack(
 /** A saved plan says itself which state it is for. */
 function needsNoDeployment(command: string, args: readonly string[]): boolean {
   if (command === "init") return takeSwitch(args, "backend").value === false;
-  return withoutState.test(command) || (command === "apply" && endsInFile(args));
+  return hasTrait(command, "noDeployment") || (command === "apply" && endsInFile(args));
 }
 
 function endsInFile(args: readonly string[]): boolean {

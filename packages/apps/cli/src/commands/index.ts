@@ -46,7 +46,7 @@ function entry(summary: string, load: () => Promise<Command>, primary = false): 
   return { summary, load, primary };
 }
 
-const workspace: CommandFamily = {
+const workspace = {
   summary: "Workspace management",
   description: "Workspaces keep several states for one configuration.",
   members: {
@@ -56,9 +56,10 @@ const workspace: CommandFamily = {
     select: entry("Select a workspace", async () => (await manage()).workspaceSelect),
     show: entry("Show the name of the current workspace", async () => (await manage()).workspaceShow),
   },
-};
+} satisfies CommandFamily;
 
-export const commands: CommandTable = {
+/** A new command also needs its line in `command-traits.ts`. */
+const table = {
   init: entry("Prepare your working directory for other commands", async () => (await manage()).init, true),
   validate: entry("Check whether the configuration is valid", async () => (await validate()).validate, true),
   plan: entry("Show changes required by the current configuration", async () => (await planOnly()).plan, true),
@@ -211,7 +212,18 @@ export const commands: CommandTable = {
     isUnlisted: true,
   },
   version: entry("Show the current version", async () => (await import("./version.js")).version),
-};
+} satisfies CommandTable;
+
+export const commands: CommandTable = table;
+
+type Table = Omit<typeof table, "env">;
+type OwnName<Word extends keyof Table> = Table[Word] extends { load: unknown } ? Word : never;
+type MemberName<Word extends keyof Table> = Table[Word] extends { members: infer Members }
+  ? `${Word}_${keyof Members & string}`
+  : never;
+
+/** A name such as `plan` or `state_list`. */
+export type CommandName = { [Word in keyof Table]: OwnName<Word> | MemberName<Word> }[keyof Table];
 
 export function commandNamed(name: string): CommandEntry | CommandFamily | undefined {
   return Object.hasOwn(commands, name) ? commands[name] : undefined;

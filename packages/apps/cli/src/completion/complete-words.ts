@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import type { CommandContext } from "../command.js";
+import { hasTrait } from "../command-traits.js";
 import { type CommandEntry, type CommandTable, isFamily } from "../commands/index.js";
-import { takesRootOption } from "../root-option.js";
 import { allRootsCommand, withSharedOptions } from "../shared-options.js";
 import type { AddressKinds } from "./known-addresses.js";
 
@@ -60,7 +60,7 @@ async function completeArgument(
   const all = await allRootsCommand(commandName, words, command.run);
   const { usage } = all ?? withSharedOptions(command, commandName, context.dialect);
   const flags = usage.options.map(({ flag }) => flagOf(flag));
-  if (takesRootOption(commandName)) flags.push({ name: "-root", value: "NAME" });
+  if (!hasTrait(commandName, "noRoot")) flags.push({ name: "-root", value: "NAME" });
   const [beforeEquals, value] = splitAtEquals(last);
   if (value !== undefined && last.startsWith("-"))
     return valuesOf(

@@ -10,6 +10,7 @@ import { commandForUnits } from "../arguments/command-for-units.js";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { hasTrait } from "../command-traits.js";
 import { discardOlderPlan } from "../discard-older-plan.js";
 import { projectOptions } from "../project-options.js";
 import { RunReport } from "../run-report.js";
@@ -143,8 +144,8 @@ async function runAsUnit(
 
 /** Whether the command must know which stored values come from the secrets of dependencies. */
 function hidesStoredSecrets(name: string, args: readonly string[], { env }: CommandContext): boolean {
-  if (isReadOnlyMode(env)) return /^(?:show|state_show|state_list|state_pull|state_rm|output)$/.test(name);
-  return /^(?:show|state_show)$/.test(name) && takeSwitch(args, "json").value !== true;
+  if (isReadOnlyMode(env)) return hasTrait(name, "printsState");
+  return hasTrait(name, "formatsState") && takeSwitch(args, "json").value !== true;
 }
 
 /** Notes an interrupt, which no error rule may retry or ignore. It still ends a command that does not handle it. */
@@ -177,9 +178,9 @@ function needsOf(
     const all = [...extra, ...args];
     return command === "destroy" || (takeSwitch(all, "destroy").value === true && canBeApplied(all));
   };
-  if (destroys([]) || /^(?:console|why)$/.test(command) || (command === "plan" && !planFile))
+  if (destroys([]) || hasTrait(command, "mockedInputs") || (command === "plan" && !planFile))
     return { inputs: "mocked", destroys };
-  return { inputs: /^(?:plan|apply|refresh|import|test|query|moves|adopt)$/.test(command) ? "real" : "none", destroys };
+  return { inputs: hasTrait(command, "realInputs") ? "real" : "none", destroys };
 }
 
 function appliesSavedPlan(args: readonly string[]): boolean {
