@@ -91,6 +91,12 @@ function importsOf(text: string): { target: string; typeOnly: boolean }[] {
   }));
 }
 
+/** The files that `import("./file.js")` loads. `typeof import(…)` and `import(…).Name` are types. */
+function lazyImportsOf(file: string, text: string): string[] {
+  const found = text.matchAll(/(?<!typeof )\bimport\("(?<target>\.[^"]+)\.js"\)(?!\.[A-Z])/g);
+  return [...found].map(({ groups }) => path.resolve(path.dirname(file), `${groups?.target}.ts`));
+}
+
 function checkPackageImport(own: string, from: string, file: string, other: string): void {
   const where = path.relative(root, file);
   const to = packages.get(other)?.group;
@@ -111,9 +117,10 @@ for (const [own, { directory, group }] of packages) {
   const sources = path.join(root, directory, "src");
   for (const file of await sourcesBelow(sources)) {
     if (/\.test(-d)?\.ts$/.test(file)) continue;
-    const edges: string[] = [];
+    const text = await readFile(file, "utf8");
+    const edges = lazyImportsOf(file, text);
     fileGraph.set(file, edges);
-    for (const { target, typeOnly } of importsOf(await readFile(file, "utf8"))) {
+    for (const { target, typeOnly } of importsOf(text)) {
       if (!target.startsWith(".")) {
         const other = /^(?:@landform\/|(?=landform(?:\/|$)))([^/]+)/.exec(target)?.[1];
         if (other !== undefined && other !== own) checkPackageImport(own, group, file, other);
@@ -141,6 +148,12 @@ const recursions = [
   { name: "decoding of nested blocks", files: /^packages\/language\/lang\/src\/decode-/ },
   { name: "uses in expressions", files: /\/engine\/src\/explanation\/(?:find-uses|uses-in-calls)\.ts$/ },
   { name: "origins of references", files: /\/engine\/src\/explanation\/(?:find|reference|resource)-origins\.ts$/ },
+];
+
+/** A small file loads the rest of its subject on demand, and that rest uses one of its names. */
+const lazyHalves = [
+  { name: "programs", files: /\/project\/src\/programs\/(?:lazy-programs|load-program|saved-programs)\.ts$/ },
+  { name: "encryption", files: /\/encryption\/src\/(?:find|open)-encryption\.ts$/ },
 ];
 
 interface Visit {
@@ -174,7 +187,7 @@ function cyclesIn(edges: ReadonlyMap<string, Iterable<string>>): string[][] {
 
 for (const cycle of cyclesIn(fileGraph)) {
   const files = cycle.map((file) => path.relative(root, file).replaceAll(path.sep, "/")).sort();
-  if (recursions.some(({ files: pattern }) => files.every((file) => pattern.test(file)))) continue;
+  if ([...recursions, ...lazyHalves].some(({ files: pattern }) => files.every((file) => pattern.test(file)))) continue;
   problems.push(`import cycle: ${files.join(", ")}`);
 }
 

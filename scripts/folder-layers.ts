@@ -142,8 +142,11 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
     ],
   },
   cli: {
+    // The names of the commands, so that one without traits does not compile.
+    typeImports: [{ from: "command-traits.ts", to: "commands/index.ts" }],
     order: [
-      ["direct-writer.ts", "logging.ts", "arguments", "terragrunt-syntax"],
+      ["direct-writer.ts", "logging.ts", "arguments", "terragrunt-syntax", "traits.ts"],
+      ["command-traits.ts"],
       ["share-terminal.ts", "dialect.ts"],
       ["terminal.ts"],
       ["views"],

@@ -46,7 +46,7 @@ const declared = {
   migrate: [...tool, "writes", "-json-into"],
   modules: ["root", "noState", "anyStack", "moduleVariables", "document", "-all"],
   modules_lock: ["files", "noState", "moduleVariables", "-all"],
-  moves: [...evaluation, "realInputs", "document", "-all"],
+  moves: [...evaluation, "leavesState", "realInputs", "document", "-all", "-json-into"],
   new: ["standalone", "noState"],
   output: [...inspection, "onlySelected", "printsState", "backendVariables", "-all", "-show-sensitive", "-json-into"],
   plan: [...operation, ...mainStep, "realInputs"],

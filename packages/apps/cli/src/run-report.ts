@@ -3,6 +3,7 @@ import path from "node:path";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import type { RootStatus, UsedErrorRule } from "@landform/multi-root";
 import { writeInPlace } from "@landform/system";
+import { hasTrait } from "./command-traits.js";
 
 /** One root in Terragrunt's report. The names of the members are those of its columns. */
 interface ReportRow {
@@ -91,7 +92,7 @@ export class RunReport {
     const failure = this.#failures.get(root);
     if (failure !== undefined) return { Result: "failed", Reason: "run error", Cause: failure };
     if (status === "excluded") return { Result: "excluded", Reason: "exclude block" };
-    const isApplying = ["apply", "destroy", "refresh"].includes(this.#command);
+    const isApplying = hasTrait(this.#command, "applies");
     if (status === "done" || (status === "planned" && !isApplying)) {
       const rule = this.#errorRules.get(root);
       if (rule === undefined) return { Result: "succeeded" };

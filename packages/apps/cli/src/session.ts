@@ -16,6 +16,7 @@ import {
   StateSession,
   stateOptionsFor,
   type VariableOption,
+  workspacesIfMissing,
 } from "@landform/project";
 import type { CommandContext } from "./command.js";
 import { followingSecrets } from "./follow-secrets.js";
@@ -170,7 +171,13 @@ export async function openState(
   if (name !== operation) context.log.info?.(`backend/local: starting ${name} operation`);
   const isEdit = name === operation;
   if (isEdit && !flags.state) await showStateOwner(context, project);
-  const access = stateAccess(context, flags, operation === "OperationTypeInvalid");
+  // A local lock would create the workspace that a read-only backend leaves missing.
+  const isAbsent = project.backendAccess.readOnly === true && (await workspacesIfMissing(project)) !== undefined;
+  const access = stateAccess(
+    context,
+    isAbsent ? { ...flags, lock: false } : flags,
+    operation === "OperationTypeInvalid",
+  );
   const options = stateOptionsFor(operation, { ...access, isDryRun: flags["dry-run"], signal });
   const { value, diagnostics } = await StateSession.open(project, options);
   return report(context, [...diagnostics, ...(value?.journalWarnings ?? [])], { sources: project.lookup })

@@ -17,6 +17,7 @@ type StateAccess =
 
 type Detail =
   | "writes" // Read-only mode refuses it, with the reason in `writing-commands.ts`.
+  | "leavesState" // It locks the state only to read it, so it never brings back a destroyed stage either.
   | "evaluates" // It evaluates the configuration, and so needs the outputs of other roots.
   | "applies" // It applies a plan.
   | "selectsWorkspace" // A user needs it in order to leave an invalid workspace.

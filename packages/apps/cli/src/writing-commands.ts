@@ -22,11 +22,10 @@ export function writingCommandRefusal(name: string, args: readonly string[]): Di
   return readOnlyRefusal(`run "${command.replace("_", " ")}", which ${found.effect}`, found.advice);
 }
 
-/** Whether a command leaves the state and its lock alone with these arguments. */
+/** Whether a command changes neither a state nor its workspace with these arguments. */
 export function onlyReadsState(name: string, args: readonly string[]): boolean {
-  return (
-    hasTrait(name, "readsState") || hasTrait(name, "noState") || writingCommands.get(name)?.onlyReads?.(args) === true
-  );
+  const neverWrites = hasTrait(name, "noState") || hasTrait(name, "readsState") || hasTrait(name, "leavesState");
+  return neverWrites || writingCommands.get(name)?.onlyReads?.(args) === true;
 }
 
 function isOn(args: readonly string[], name: string): boolean {

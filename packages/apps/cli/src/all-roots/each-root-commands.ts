@@ -20,6 +20,7 @@ import {
 } from "../operations/select-instances.js";
 import { readStateOnly } from "../read-state.js";
 import { reportError } from "../views/report.js";
+import { forReadingRoot } from "./in-each-directory.js";
 import { inRoot } from "./root-listeners.js";
 import { type RootsJob, rootsCommand } from "./roots-command.js";
 
@@ -81,7 +82,7 @@ export const providersLock = rootsCommand({
   },
 });
 
-/** Run `command` in the working directory of each selected root. The result is the exit code. */
+/** Run a command that changes no state in the working directory of each selected root. The result is the exit code. */
 export async function inEachRoot(
   { context, set, selection, run }: Omit<RootsJob, "flags">,
   command: (context: CommandContext, root: Root) => Promise<number>,
@@ -92,7 +93,7 @@ export async function inEachRoot(
     const { directory, dialect, workspace, variables } = options;
     const env = { ...(options.env ?? context.env), TF_WORKSPACE: workspace };
     const masking = isReadOnlyMode(env) && optionsMaskingLinkedSecrets([...(unit?.links ?? [])]);
-    const forProjects = { ...context.forProjects, ...masking, deployment: options.deployment };
+    const forProjects = { ...context.forProjects, ...masking, ...forReadingRoot(root) };
     process.chdir(directory);
     try {
       return await command(

@@ -3,7 +3,7 @@ import process from "node:process";
 import { escapeLine, invariant } from "@landform/diagnostics";
 import { type Root, selectNames } from "@landform/multi-root";
 import { pathOf } from "@landform/repository/roots";
-import type { Command } from "../command.js";
+import type { Command, CommandContext } from "../command.js";
 import type { RootsJob } from "./roots-command.js";
 
 /**
@@ -21,6 +21,11 @@ export async function inEachDirectory(
   const roots = names.filter((name) => !leftOut.includes(name)).flatMap((name) => job.set.roots.get(name) ?? []);
   const places = roots.map((root) => ({ roots: [root], directory: pathOf(root), title: root.name }));
   return inDirectories(job, places, runHere, argumentsOf);
+}
+
+/** What a command that only reads needs to open a root. It must not bring back the workspace of a destroyed stage. */
+export function forReadingRoot({ options, settings }: Root): CommandContext["forProjects"] {
+  return { deployment: options.deployment, ...(settings.isStage && { readOnlyBackend: true }) };
 }
 
 interface Place {
@@ -47,9 +52,9 @@ export async function inDirectories(
     if (exitCode !== 0 && run.failsFast) break;
     const { unit, options } = root;
     const args = argumentsOf(root);
-    const { dialect, workspace, variables, deployment } = options;
+    const { dialect, workspace, variables } = options;
     const env = { ...(options.env ?? context.env), TF_WORKSPACE: workspace };
-    const forProjects = { ...context.forProjects, deployment };
+    const forProjects = { ...context.forProjects, ...forReadingRoot(root) };
     const own = unit ? {} : { dialect, env, forProjects, ...(variables && { variables }) };
     context.terminal.err(`# ${escapeLine(title)}\n`);
     for (const { name } of roots) run.onStage?.(name, "started");

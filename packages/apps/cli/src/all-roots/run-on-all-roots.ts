@@ -35,6 +35,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
     state_list: stateList,
     state_locks: stateLocks,
     workspace_list: workspaceList,
+    env_list: workspaceList,
     providers_lock: providersLock,
     modules_lock: modulesLockOfAllRoots,
     upgrade: upgradesOfAllRoots,
