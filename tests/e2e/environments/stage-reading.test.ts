@@ -42,6 +42,6 @@ it("leaves a destroyed stage gone after each command that only reads", async () 
   for (const line of lines) {
     const { stderr } = await run(line);
     expect(stderr, line).not.toMatch(/Usage:|command-line flags/);
-    expect(readdirSync(path.join(box.directory, "app/terraform.tfstate.d")), line).not.toContain("pr-1");
+    expect.soft(readdirSync(path.join(box.directory, "app/terraform.tfstate.d")), line).not.toContain("pr-1");
   }
 });

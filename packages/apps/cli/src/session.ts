@@ -171,18 +171,18 @@ export async function openState(
   if (name !== operation) context.log.info?.(`backend/local: starting ${name} operation`);
   const isEdit = name === operation;
   if (isEdit && !flags.state) await showStateOwner(context, project);
-  // A local lock would create the workspace that a read-only backend leaves missing.
-  const isAbsent = project.backendAccess.readOnly === true && (await workspacesIfMissing(project)) !== undefined;
-  const access = stateAccess(
-    context,
-    isAbsent ? { ...flags, lock: false } : flags,
-    operation === "OperationTypeInvalid",
-  );
+  const lock = flags.lock && !(await isWorkspaceLeftMissing(project));
+  const access = stateAccess(context, { ...flags, lock }, operation === "OperationTypeInvalid");
   const options = stateOptionsFor(operation, { ...access, isDryRun: flags["dry-run"], signal });
   const { value, diagnostics } = await StateSession.open(project, options);
   return report(context, [...diagnostics, ...(value?.journalWarnings ?? [])], { sources: project.lookup })
     ? undefined
     : value;
+}
+
+/** Whether a read-only backend leaves the workspace missing. Its state must not be locked: a local lock would create it. */
+export async function isWorkspaceLeftMissing(project: Project): Promise<boolean> {
+  return project.backendAccess.readOnly === true && (await workspacesIfMissing(project)) !== undefined;
 }
 
 /** How the flags say to lock and store the state. With `isOutputParsed`, notices go to standard error. */

@@ -24,6 +24,7 @@ import {
   hasHiddenKeys,
   hideKeysIn,
   openPlanFile,
+  openProject,
   type Project,
   type ProjectPlan,
   planRequestFlags,
@@ -37,6 +38,7 @@ import { followingSavedSecrets } from "../follow-secrets.js";
 import { watchInterrupts } from "../interrupts.js";
 import { runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
+import { isWorkspaceLeftMissing } from "../session.js";
 import { explanationText } from "../views/explanation.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
@@ -75,11 +77,12 @@ export const why: Command = {
     const explain = (project: Project, plan: ProjectPlan) =>
       showExplanation(context, project, plan, address, parsed.flags.json);
     if (file !== undefined) return explainSavedPlan({ ...context, variables: args.variables }, file, explain);
+    const lock = args.flags.lock && !(await isStageMissing(context));
     const interrupts = watchInterrupts(context);
     try {
       return await runWithNewPlan({
         context: withoutProgress(context),
-        args,
+        args: { ...args, flags: { ...args.flags, lock } },
         interrupts,
         goal: "plan",
         view: { format: "none" },
@@ -93,6 +96,12 @@ export const why: Command = {
     }
   },
 };
+
+async function isStageMissing(context: CommandContext): Promise<boolean> {
+  if (!context.environment?.root.settings.isStage) return false;
+  const { value: project } = await openProject(await projectOptions(context));
+  return isWorkspaceLeftMissing(project);
+}
 
 /** The summary names the argument, because its text has no source range. */
 function parseAddress(text: string, diags: DiagnosticList): Subject | undefined {
