@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import { silentLog } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
-import { expect, it, onTestFinished } from "vitest";
+import { acquireStateLock } from "@landform/state";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startGitLabStateLock } from "../../../../../tests/support/servers/gitlab-state.mjs";
 import { startJsonService } from "../../../../../tests/support/servers/loopback.mjs";
 import { newLockInfo } from "../new-lock-info.js";
 import { HttpStateStore } from "./http-state-store.js";
@@ -57,6 +59,79 @@ it("names its lock in a write, and does not release the lock of a run that took 
   expect(await store.locking.confirm()).toBe("lost");
   await store.locking.unlock(id);
   expect(holder).toEqual({ ID: "theirs" });
+});
+
+it.each([{ Operation: "OperationTypeApply" }, { Info: "job=https://ci.test/100" }, { Version: "0.1.0" }])(
+  "keeps the description of a holder that differs from the request in %j",
+  async (difference) => {
+    const store = await storeAt(({ body }) => [423, { ...JSON.parse(body), ID: "theirs", ...difference }]);
+    const info = { ...newLockInfo("OperationTypePlan", dialects.terraform), info: "job=https://ci.test/200" };
+    const { Operation: operation = info.operation, Info = info.info, Version: version = info.version } = difference;
+    expect((await store.locking.tryLock(info)).holder).toEqual({
+      ...info,
+      id: "theirs",
+      operation,
+      info: Info,
+      version,
+    });
+  },
+);
+
+describe("on GitLab", () => {
+  const options = { dialect: dialects.terraform, timeoutMs: 0 };
+  const plan = { ...newLockInfo("OperationTypePlan", dialects.terraform), info: "job=https://ci.test/200 actor=ana" };
+
+  async function lockedByBen() {
+    const server = await startGitLabStateLock();
+    onTestFinished(server.close);
+    const url = new URL(server.url);
+    const settings = { url, lock: { url, method: "POST" }, unlock: { url, method: "DELETE" }, retries: { max: 0 } };
+    const context = { dialect: dialects.terraform, env: {}, log: silentLog };
+    const [ben, ana] = ["ben:token", "ana:token"].map(
+      (credentials) => new HttpStateStore({ ...settings, credentials }, context).locking,
+    );
+    await ben.tryLock({ ...newLockInfo("OperationTypeApply", dialects.terraform), id: "bens-lock" });
+    return { ben, ana };
+  }
+
+  it("shows only the holder's ID, user and time in the error", async () => {
+    const { ana } = await lockedByBen();
+    const { diagnostics } = await acquireStateLock(ana, plan, options);
+    expect(diagnostics[0].detail.replaceAll(/\d{4}-.* UTC/g, "TIME").replaceAll(/ +$/gm, "")).toMatchInlineSnapshot(`
+      "The state is locked by ben (since TIME).
+
+      If another run is using this state, wait for it, or retry with -lock-timeout=5m. If you are sure that the other run has ended and left its lock behind, release the lock:
+        terraform force-unlock bens-lock
+
+      Error message: HTTP remote state already locked: ID=bens-lock
+      Lock Info:
+        ID:        bens-lock
+        Path:
+        Operation:
+        Who:       ben
+        Version:
+        Created:   TIME
+        Info:"
+    `);
+  });
+
+  it("does not describe the waiting run as the holder", async () => {
+    const { ana } = await lockedByBen();
+    const waiting = new AbortController();
+    const onWait = (holder) => waiting.abort(holder);
+    await acquireStateLock(ana, plan, { ...options, timeoutMs: 60_000, signal: waiting.signal, onWait });
+    expect(waiting.signal.reason).toMatchObject({ id: "bens-lock", who: "ben", operation: "", info: "" });
+  });
+
+  // A run takes a lock whose `Info` has its ID for its own, and releases it.
+  it.each([
+    { has: "no ID", info: plan.info },
+    { has: "its ID", info: `landform run ${plan.id}` },
+  ])("leaves the holder's lock in place when a refused run's Info has $has", async ({ info }) => {
+    const { ben, ana } = await lockedByBen();
+    const { value: id } = await acquireStateLock(ana, { ...plan, info }, options);
+    expect([id, await ben.confirm()]).toEqual([undefined, "held"]);
+  });
 });
 
 const digest = (algorithm, text, encoding = "hex") => createHash(algorithm).update(text).digest(encoding);

@@ -155,7 +155,7 @@ export class HttpStateStore implements StateStore {
   async #requestLock(call: HttpCall, info: LockInfo): Promise<LockAttempt> {
     const answer = await this.#ask("lock", call, Buffer.from(formatLockInfoJson(info)));
     if (typeof answer === "string") return { kind: "failed", message: answer };
-    if (answer.status === 409 || answer.status === 423) return heldBy(answer);
+    if (answer.status === 409 || answer.status === 423) return heldBy(answer, info);
     discardBody(answer);
     if (answer.status !== 200) return { kind: "failed", message: refusalOf(answer) };
     return { kind: "locked", id: info.id, diagnostics: [] };
@@ -219,7 +219,7 @@ function refusalOf({ status }: HttpAnswer): string {
 }
 
 /** The server's answer says who holds the lock. If that can't be told, it is worth while to try again all the same. */
-async function heldBy(answer: HttpAnswer): Promise<LockAttempt> {
+async function heldBy(answer: HttpAnswer, requested: LockInfo): Promise<LockAttempt> {
   const bytes = await readBytes(answer);
   if (isHttpProblem(bytes))
     return {
@@ -234,7 +234,20 @@ async function heldBy(answer: HttpAnswer): Promise<LockAttempt> {
         message: "The state is locked, and the server's answer about the holder is not valid lock information",
         retryLater: true,
       }
-    : { kind: "held", message: `HTTP remote state already locked: ID=${holder.id}`, holder };
+    : {
+        kind: "held",
+        message: `HTTP remote state already locked: ID=${holder.id}`,
+        holder: withoutEcho(holder, requested),
+      };
+}
+
+/**
+ * GitLab stores only a lock's ID, user and time, and copies the other members from the request that it refuses. They
+ * would describe the refused run as the holder. A holder that really has the same values cannot be told from that.
+ */
+function withoutEcho(holder: LockInfo, requested: LockInfo): LockInfo {
+  const isEcho = (["operation", "info", "version", "path"] as const).every((key) => holder[key] === requested[key]);
+  return isEcho ? { ...nobody, id: holder.id, who: holder.who, created: holder.created } : holder;
 }
 
 /** The address of the state. A write names its lock in the query, whose parameters are then sorted, as in Go. */
