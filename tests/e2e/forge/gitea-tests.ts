@@ -60,7 +60,7 @@ export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
 
     const { token } = await users.owner.api("POST", `${repository.route}/actions/runners/registration-token`);
     const job = forgeFromEnvironment(await takeJob(gitea.url, token), {}, new DiagnosticList());
-    expect(job).toMatchObject({ pull, commit: head, runUrl: `${gitea.url}/owner/infra/actions/runs/1` });
+    expect(job).toMatchObject({ pull, commit: head, runUrl: `${gitea.url}/owner/infra/actions/runs/1?by_index=1` });
     const forge = await connectForge(job.settings, { env: {} });
     const author = await forge.account();
     expect(await forge.createComment(pull, "A plan")).toMatchObject({ author: "gitea-actions" });

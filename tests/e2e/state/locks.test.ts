@@ -19,13 +19,15 @@ beforeEach(async () => {
 afterEach(() => server.close());
 
 const item = 'resource "terraform_data" "item" {}\n';
-const [url, commit] = ["https://forge.test/team/infra/actions/runs/9", "c".repeat(40)];
+const [url, commit] = ["https://forge.test/team/infra/actions/runs/9/attempts/2", "c".repeat(40)];
 const job = {
   GITHUB_ACTIONS: "true",
   GITHUB_SERVER_URL: "https://bot:secret@forge.test",
   GITHUB_REPOSITORY: "team/infra",
   GITHUB_RUN_ID: "9",
-  GITHUB_ACTOR: "night-shift",
+  GITHUB_RUN_ATTEMPT: "2",
+  GITHUB_ACTOR: "day-shift",
+  GITHUB_TRIGGERING_ACTOR: "night-shift",
   GITHUB_SHA: commit,
 };
 

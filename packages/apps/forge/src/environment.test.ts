@@ -63,7 +63,13 @@ describe("forgeFromEnvironment", () => {
       name: "the first push of a branch on Gitea",
       env: { ...actions, GITEA_ACTIONS: "true", GITHUB_EVENT_NAME: "push" },
       event: {},
-      want: { settings: { ...onGitHub, kind: "gitea" }, commit: merge, runUrl: runUrl.replace("900", "9") },
+      want: { settings: { ...onGitHub, kind: "gitea" }, commit: merge, runUrl: runUrl.replace("900", "9?by_index=1") },
+    },
+    {
+      name: "a run that somebody else repeats",
+      env: { ...actions, GITHUB_RUN_ATTEMPT: "2", GITHUB_ACTOR: "ana", GITHUB_TRIGGERING_ACTOR: "ben" },
+      event: {},
+      want: { settings: onGitHub, commit: merge, runUrl: `${runUrl}/attempts/2`, startedBy: "ana" },
     },
     {
       name: "another pull request than the job's",

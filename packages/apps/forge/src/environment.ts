@@ -25,12 +25,12 @@ export interface ForgeContext {
   readonly queuedCommit?: string | undefined;
   /** The URL of the CI job's page. */
   readonly runUrl?: string | undefined;
-  /** The account that started the CI job, and therefore chose its inputs. */
+  /** The account that chose the CI job's inputs. Whoever repeats a run of GitHub or Gitea Actions chooses none. */
   readonly startedBy?: string | undefined;
 }
 
 /** The description of a CI job, read from the CI system's variables. */
-interface Job extends Omit<ForgeContext, "settings" | "runUrl" | "startedBy"> {
+interface Job extends Omit<ForgeContext, "settings" | "runUrl"> {
   readonly kind: ForgeKind;
   readonly url: string | undefined;
   readonly repository: string | undefined;
@@ -80,15 +80,14 @@ function resolveForgeContext(env: ProcessEnvironment, flags: ForgeFlags): ForgeC
   const pull = flags.pull ? pullNumber(flags.pull) : job?.pull;
   if (flags.pull && pull === undefined) return `-pull takes the number of a pull request, not ${quoted(flags.pull)}.`;
   const event = pull === job?.pull ? job : undefined;
-  const { url: runUrl, actor } = (ambient && findCiJob(env)) ?? {};
   return (
     settingsProblem(settings) ?? {
       settings,
       pull,
       commit: event?.commit,
       queuedCommit: event?.queuedCommit,
-      runUrl,
-      startedBy: sameHost && actor,
+      runUrl: ambient && findCiJob(env)?.url,
+      startedBy: sameHost?.startedBy || undefined,
     }
   );
 }
@@ -101,6 +100,7 @@ function readGitLabJob(env: ProcessEnvironment): Job {
     // The pipeline of a fork runs in the fork, but its merge request belongs to the target project.
     repository: env.CI_MERGE_REQUEST_PROJECT_PATH || env.CI_PROJECT_PATH,
     token: env.CI_JOB_TOKEN,
+    startedBy: env.GITLAB_USER_LOGIN,
     pull,
     // In merged-result pipelines and merge trains CI_COMMIT_SHA is a trial merge, so prefer the source branch's commit.
     commit: commitId(env.CI_MERGE_REQUEST_SOURCE_BRANCH_SHA) ?? commitId(env.CI_COMMIT_SHA),
@@ -122,6 +122,8 @@ function readActionsJob(env: ProcessEnvironment): Job | string | undefined {
     url: env.GITHUB_SERVER_URL,
     repository: env.GITHUB_REPOSITORY,
     token: (isGitea && env.GITEA_TOKEN) || env.GITHUB_TOKEN,
+    // With GITHUB_TRIGGERING_ACTOR, an author's own -approve would count for anybody who repeats the failed run.
+    startedBy: env.GITHUB_ACTOR,
     pull: pullNumber(request?.number ?? pullOfQueueBranch(String(queue?.head_ref))),
     queuedCommit: commitId(queue?.head_sha),
     commit: commitId(isRecord(request?.head) ? request.head.sha : env.GITHUB_SHA),
