@@ -77,7 +77,7 @@ const aws: ProviderFacts = {
     },
     // Its types start with about thirty different words.
     defaultService: "ec2",
-    actingTypes: ["aws_lambda_invocation"],
+    actingTypes: ["aws_ecs_task_execution", "aws_lambda_invocation"],
   },
   takesMinutes: {
     aws_acm_certificate_validation: 2,

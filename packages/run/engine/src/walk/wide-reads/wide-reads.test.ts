@@ -63,8 +63,8 @@ describe("the gate", () => {
     expect(gateOf(reads, "aws_subnet", address)).toBeUndefined();
   });
 
-  it("lets no read that has an effect into a crowd", async () => {
-    expect(await width(newReads(), ["aws_iam_role", "aws_s3_bucket", "aws_lambda_invocation"])).toBe(14);
+  it.each(["aws_ecs_task_execution", "aws_lambda_invocation"])("lets no read of %s into a crowd", async (type) => {
+    expect(await width(newReads(), ["aws_iam_role", "aws_s3_bucket", type])).toBe(14);
   });
 });
 
