@@ -1,6 +1,7 @@
 # Plans each merge request, applies the default branch, has open merge requests planned again, and looks for drift in scheduled pipelines.
 # It needs the variables LANDFORM_FORGE_TOKEN and LANDFORM_REVIEW_KEY. See docs/guides/gitlab-and-gitea.md.
 # With exec, landform itself gets the signal when a job is cancelled, and saves its state and releases its locks.
+# The Docker executor signals the providers first, so the next run may report that an interrupted create may already exist.
 spec:
   inputs:
     image:
