@@ -6,6 +6,7 @@ import { HttpClient } from "@landform/http";
 import type { LockAttempt, StateLocking } from "@landform/state";
 import pg from "pg";
 import { assert, describe, expect, it, vi } from "vitest";
+import { forbidStandardError } from "./standard-error.js";
 
 export interface LockSubject {
   /** Make empty storage called `name`, of letters and digits. Each call of the result opens it as a new process would. */
@@ -84,6 +85,7 @@ export function describeLockContract({ prepare, workspace = "default", hasFixedI
 
   describe("the lock contract", { timeout: 180_000 }, () => {
     it("keeps others out until it is released by its ID", async () => {
+      forbidStandardError();
       const [first, second] = await threeRuns();
       const id = await idOf(first);
       expect(await lock(second)).toMatchObject({ kind: "held" });

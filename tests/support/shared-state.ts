@@ -42,6 +42,7 @@ export function toolIn(
     return {
       code,
       stdout,
+      stderr,
       text: stripVTControlCharacters(stdout + stderr)
         .replaceAll("│", "")
         .replaceAll(/\s+/g, " "),

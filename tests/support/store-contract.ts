@@ -6,6 +6,7 @@ import { maxSideObjectBytes, type SnapshotDetails, type StateStore } from "@land
 import { assert, describe, expect, it } from "vitest";
 import { describeLockContract } from "./lock-contract.js";
 import { haveTerraform, type Sandbox, sandbox } from "./sandbox.js";
+import { forbidStandardError } from "./standard-error.js";
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -62,6 +63,7 @@ export function describeStoreContract(subject: ContractSubject): void {
 
   describe("the store contract", () => {
     it("replaces only the snapshot that it last read or wrote, or says that it cannot", async () => {
+      forbidStandardError();
       const { open } = await setUp();
       const [{ store: first }, { store: second }, { store: unread }] = [await open(), await open(), await open()];
       await first.read();

@@ -119,8 +119,8 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
       sent: "/storageAccounts/acct/listKeys",
     },
   ])("signs in with $name", async ({ settings, env, dialect, sent }) => {
-    const { code, text, received } = await init(settings, env, dialect);
-    expect(code, text).toBe(0);
+    const { code, text, stderr, received } = await init(settings, env, dialect);
+    expect([code, stderr], text).toEqual([0, ""]);
     expect(received).toMatch(sent);
   });
 
@@ -140,7 +140,7 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
     const here = sandbox({ "main.tf": encryptedWith("azure_vault", settings) });
     const env = { ...server.env, PATH: withAzureCli(here) };
     const [ours, theirs] = [toolIn(here, env, undefined, "tofu"), toolIn(here, env, "tofu")];
-    await ours.ok("apply", "-auto-approve", "-var=v=secret-one");
+    expect(await ours.run("apply", "-auto-approve", "-var=v=secret-one")).toMatchObject({ code: 0, stderr: "" });
     expect(here.read("terraform.tfstate")).not.toContain("secret-one");
     expect(here.read("az-arguments")).toContain("--resource=https://azure.test");
     expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toContain('"secret-one" -> "two"');

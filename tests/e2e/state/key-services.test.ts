@@ -19,10 +19,8 @@ describe("key providers", () => {
       impersonate_service_account: "x@p",
     };
     const env = { GOOGLE_KMS_CUSTOM_ENDPOINT: service.url, GOOGLE_IAM_CREDENTIALS_CUSTOM_ENDPOINT: service.url };
-    await toolIn(sandbox({ "main.tf": encryptedWith("gcp_kms", settings) }), env, undefined, "tofu").ok(
-      "apply",
-      "-auto-approve",
-    );
+    const ours = toolIn(sandbox({ "main.tf": encryptedWith("gcp_kms", settings) }), env, undefined, "tofu");
+    expect(await ours.run("apply", "-auto-approve")).toMatchObject({ code: 0, stderr: "" });
     expect(service.requests.slice(0, 2).map(({ url, headers }) => [url.pathname, headers.authorization])).toEqual([
       ["/v1/projects/-/serviceAccounts/x@p:generateAccessToken", "Bearer ours"],
       ["/v1/k:encrypt", "Bearer theirs"],

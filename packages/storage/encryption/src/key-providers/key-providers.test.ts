@@ -6,6 +6,7 @@ import { listValue, numberFromInt, numberValue, string, stringValue, type Value 
 import { invariant } from "@landform/diagnostics";
 import { isKeyProblem } from "@landform/state/encryption";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { forbidStandardError } from "../../../../../tests/support/standard-error.js";
 import { Arguments } from "../arguments.js";
 import type { KeyProviderContext } from "../key-service.js";
 import { keyProviderTypes } from "./key-provider-types.js";
@@ -16,6 +17,8 @@ const dialect = {
   version: "1.12.6",
   registryHost: "registry.opentofu.org",
 } as const;
+
+beforeEach(forbidStandardError);
 
 interface Asked {
   readonly path: string;

@@ -20,7 +20,7 @@ export function libraryAuthorizer(
   context: SignInContext,
 ): Authorizer | SignInProblem {
   try {
-    const client = createClient(source, settings, context);
+    const client = withoutWarnings(() => createClient(source, settings, context));
     return async () => {
       try {
         return { kind: "authorization", headers: Object.fromEntries(await client.getRequestHeaders()) };
@@ -30,6 +30,20 @@ export function libraryAuthorizer(
     };
   } catch (error) {
     return signInProblem(`invalid Google credentials: ${messageOf(error)}`);
+  }
+}
+
+/**
+ * The library prints advice for programmers whenever it creates a client from JSON, or one that impersonates. It has
+ * no public option against that. `create` must be synchronous, so that no other code's warning is lost.
+ */
+function withoutWarnings(create: () => AuthClient): AuthClient {
+  const { warn } = console;
+  console.warn = () => undefined;
+  try {
+    return create();
+  } finally {
+    console.warn = warn;
   }
 }
 

@@ -5,7 +5,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { forbidStandardError } from "../../../../../tests/support/standard-error.js";
 import { HttpClient } from "../http-client.js";
 import { isSignInProblem } from "../sign-in/sign-in.js";
 import { type GoogleSignIn, signInToGoogle } from "./google-sign-in.js";
@@ -44,6 +45,7 @@ beforeAll(async () => {
   writeFileSync(path.join(folder, "key.json"), json(serviceAccount));
 });
 beforeEach(() => void requests.splice(0));
+beforeEach(forbidStandardError);
 afterAll(() => {
   server.close();
   rmSync(folder, { recursive: true });
@@ -88,11 +90,32 @@ async function token(
   return isSignInProblem(result) ? result.message : result.headers.authorization;
 }
 
+function stubEnvironment(variables: Record<string, string>): void {
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
 describe("signInToGoogle", () => {
   it.each([
     { credentials: serviceAccount, want: "jwt-bearer", calls: 1 },
     { credentials: user, want: "refresh_token", calls: 1 },
     { credentials: federation, want: "from-ci", calls: 1 },
+    {
+      credentials: {
+        ...federation,
+        credential_source: {
+          url: "http://HOST/id",
+          format: { type: "json", subject_token_field_name: "access_token" },
+        },
+      },
+      want: "machine",
+      calls: 2,
+    },
+    {
+      credentials: { ...user, type: "external_account_authorized_user", token_url: "http://HOST/sts" },
+      want: "refresh_token",
+      calls: 1,
+    },
     {
       credentials: { ...federation, service_account_impersonation_url: impersonationUrl },
       want: "ci@p by from-ci",
@@ -120,6 +143,35 @@ describe("signInToGoogle", () => {
     { settings: { impersonate: "x@p" }, env: {}, want: "x@p by machine" },
   ])("with $settings and $env", async ({ settings, env, want }) => {
     expect(await token(settings, env)).toBe(`Bearer ${want}`);
+  });
+
+  // The library reads the variables of these two sources from the process.
+  it("exchanges a request that is signed with AWS's keys", async () => {
+    stubEnvironment({ AWS_REGION: "eu-west-1", AWS_ACCESS_KEY_ID: "AKIAOWN", AWS_SECRET_ACCESS_KEY: "s" });
+    const source = { environment_id: "aws1", regional_cred_verification_url: "http://HOST/{region}" };
+    expect(await token({ credentials: json({ ...federation, credential_source: source }) })).toMatch(
+      /^Bearer .*AKIAOWN.*eu-west-1/,
+    );
+  });
+
+  it("exchanges the token that a program prints", async () => {
+    stubEnvironment({ GOOGLE_EXTERNAL_ACCOUNT_ALLOW_EXECUTABLES: "1" });
+    const file = path.join(folder, "answer.json");
+    const answer = { version: 1, success: true, token_type: federation.subject_token_type, id_token: "from-program" };
+    writeFileSync(file, json(answer));
+    const credentials = json({ ...federation, credential_source: { executable: { command: `cat "${file}"` } } });
+    expect(await token({ credentials })).toBe("Bearer from-program");
+  });
+
+  it("uses what gcloud has stored", async () => {
+    writeFileSync(path.join(folder, "application_default_credentials.json"), json(user));
+    expect(await token({}, { CLOUDSDK_CONFIG: folder })).toBe("Bearer refresh_token");
+  });
+
+  it.each([user, { type: "service_account" }])("leaves console.warn as it was, for a $type", async (credentials) => {
+    const { warn } = console;
+    await token({ credentials: json(credentials) });
+    expect(console.warn).toBe(warn);
   });
 
   it("impersonates through delegates", async () => {

@@ -6,8 +6,9 @@ import path from "node:path";
 import type { Dialect } from "@landform/dialect";
 import { HttpClient } from "@landform/http";
 import type { ProcessEnvironment } from "@landform/system";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { haveMoto, startMoto } from "../../../../../../tests/support/servers/moto.mjs";
+import { forbidStandardError } from "../../../../../../tests/support/standard-error.js";
 import { fetchPackage } from "../fetch-package.js";
 import { parsePackageAddress } from "../package-url.js";
 import { gcsGetter } from "./gcs-getter.js";
@@ -20,6 +21,8 @@ const dialect: Dialect = {
   version: "1.11.4",
   registryHost: "registry.terraform.io",
 };
+
+beforeEach(forbidStandardError);
 
 function scratch(): string {
   const directory = mkdtempSync(path.join(tmpdir(), "storage-"));
