@@ -14,6 +14,8 @@ export interface LockInfo {
   /** RFC 3339 in UTC, with up to nine digits of a second's fraction. */
   readonly created: string;
   readonly path: string;
+  /** Not stored. Set by a backend whose server keeps no reason with a lock, so that a freeze looks like any other. */
+  readonly mayBeFreeze?: true;
 }
 
 /** The JSON that Terraform and OpenTofu keep: compact, keys in this order. */
@@ -47,7 +49,7 @@ export function parseLockInfoJson(text: string): LockInfo | undefined {
   };
 }
 
-const memberNames: readonly (readonly [keyof LockInfo, string])[] = [
+const memberNames: readonly (readonly [Exclude<keyof LockInfo, "mayBeFreeze">, string])[] = [
   ["id", "ID"],
   ["operation", "Operation"],
   ["info", "Info"],

@@ -58,6 +58,14 @@ describe("a freeze", () => {
     expect(outcomeOf(await freezeState(openedWith(locking), "new"))).toEqual([summary]);
   });
 
+  it("says how to end it if the server keeps no reason", async () => {
+    const locking = lockingOf();
+    locking.holder = async () => ({ kind: "done", value: { ...run, id: locking.lock.id } });
+    const result = await freezeState(openedWith(locking), "new");
+    expect(outcomeOf(result)).toEqual(["frozen, new, changed", "A thaw cannot end this freeze"]);
+    expect(result.diagnostics[0].detail).toContain(`tofu force-unlock ${locking.lock.id}`);
+  });
+
   it("reports the run that it has met, and not a later failure", async () => {
     const locking = { ...lockingOf(run), holder: async () => failure };
     expect(outcomeOf(await freezeState(openedWith(locking), "new"))).toEqual(["Error acquiring the state lock"]);
@@ -116,6 +124,7 @@ describe("a thaw", () => {
 
   it.each([
     ["the lock of a run", lockingOf(run), {}, "locked, unchanged"],
+    ["a lock that may be a freeze", lockingOf({ ...run, mayBeFreeze: true }), {}, "Failed to thaw the state"],
     ["a free lock", lockingOf(), {}, "unlocked, unchanged"],
     [
       "a lock that it cannot read",
@@ -127,6 +136,11 @@ describe("a thaw", () => {
   ])("leaves %s", async (_, locking, project, want) => {
     expect(outcomeOf(await thawState(openedWith(locking, project)))).toEqual([want]);
     expect(locking.releases).toEqual([]);
+  });
+
+  it("fails if the freeze outlasts its release", async () => {
+    const locking = { ...lockingOf(freeze), holder: async () => ({ kind: "done", value: freeze }) };
+    expect(outcomeOf(await thawState(openedWith(locking)))).toEqual(["Failed to thaw the state"]);
   });
 
   it.each([

@@ -1,7 +1,15 @@
 // A freeze is an ordinary lock, so Terraform and OpenTofu respect it too. It has no heartbeat, so no run takes it over.
 import { newLockInfo } from "@landform/backends";
 import { type Diagnostic, escapeLine, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
-import { acquireStateLock, freezeInfo, freezeOperation, type LockOptions, type StateLocking } from "@landform/state";
+import { commandOf, shellWord } from "@landform/dialect";
+import {
+  acquireStateLock,
+  freezeInfo,
+  freezeOperation,
+  isFreeze,
+  type LockOptions,
+  type StateLocking,
+} from "@landform/state";
 import { findCiJob, isReadOnlyMode, readOnlyRefusal } from "@landform/system";
 import { recoverySettings } from "../state/journal/recovery-settings.js";
 import { withTakeover } from "../state/lock/lock-lease.js";
@@ -42,27 +50,51 @@ export async function freezeState(opened: OpenedLock, reason: string, wait?: Fre
   const locking = wait === undefined ? store.locking : await contender(opened, store.locking, wait, notices);
   const info = { ...newLockInfo(freezeOperation, dialect), info: freezeInfo(reason.toWellFormed(), findCiJob(env)) };
   const { value: id, diagnostics } = await acquireStateLock(locking, info, { dialect, timeoutMs: 0, ...wait });
-  if (id !== undefined)
-    return { value: { lock: takenLock({ ...info, id }), isChanged: true }, diagnostics: [...notices, ...diagnostics] };
+  if (id !== undefined) {
+    const warnings = [...notices, ...diagnostics, ...(await thawWarnings(opened, id))];
+    return { value: { lock: takenLock({ ...info, id }), isChanged: true }, diagnostics: warnings };
+  }
   if (!diagnostics.some(({ extra }) => extra?.kind === "stateFrozen")) return failed(...notices, ...diagnostics);
   const { value: lock, diagnostics: problems } = await readLock(opened);
   if (lock === undefined) return failed(...problems);
   return lock.kind === "frozen" ? unchanged(lock) : failed(...diagnostics);
 }
 
-/** End a freeze. Any other lock stays. */
+/** Read a new freeze back. If it reads as an ordinary lock, it stays, because it still stops every apply. */
+async function thawWarnings(opened: OpenedLock, id: string): Promise<readonly Diagnostic[]> {
+  const found = await opened.store.locking?.holder?.();
+  if (found?.kind !== "done" || found.value?.id !== id || isFreeze(found.value)) return [];
+  const detail = `The state is locked, but this server has not kept the lock's reason. So runs do not show it, and -thaw cannot tell the freeze from a run. To end the freeze, run:\n    ${forceUnlockCommand(opened, id)}`;
+  return [{ severity: "warning", summary: "A thaw cannot end this freeze", detail }];
+}
+
+function forceUnlockCommand({ project }: OpenedLock, id: string): string {
+  return `${commandOf(project.dialect)} force-unlock ${shellWord(id)}`;
+}
+
+/** End a freeze. Any other lock stays, and is an error if it may be a freeze too. */
 export async function thawState(opened: OpenedLock): Promise<Changed> {
   const { project, store } = opened;
   if (isReadOnlyMode(project.env)) return failed(readOnlyRefusal("thaw a state"));
   const { value: lock, diagnostics } = await readLock(opened);
   if (lock === undefined) return failed(...diagnostics);
+  if (lock.kind === "locked" && lock.mayBeFreeze) return failed(unknownPurpose(opened, lock.id));
   if (lock.kind !== "frozen" || store.locking === undefined) return unchanged(lock);
   const released = await store.locking.unlock(lock.id, { isThaw: true });
-  if (released.kind === "unlocked") return { value: { lock: { kind: "unlocked" }, isChanged: true }, diagnostics: [] };
-  // Somebody else may have been faster.
   const { value: after } = await readLock(opened);
+  if (released.kind === "unlocked" && after?.kind !== "frozen")
+    return { value: { lock: { kind: "unlocked" }, isChanged: true }, diagnostics: [] };
+  // Somebody else may have been faster.
   if (after !== undefined && after.kind !== "frozen") return unchanged(after);
-  return failed({ severity: "error", summary: "Failed to thaw the state", detail: released.message });
+  const detail = released.kind === "unlocked" ? stillFrozen : released.message;
+  return failed({ severity: "error", summary: "Failed to thaw the state", detail });
+}
+
+const stillFrozen = 'The lock was released, but the state is still frozen. Run "state locks" to see by whom.';
+
+function unknownPurpose(opened: OpenedLock, id: string): Diagnostic {
+  const detail = `The state is still locked. This server keeps no reason with a lock, so a thaw cannot tell a freeze from a run. If the state was frozen and no run holds the lock, run:\n    ${forceUnlockCommand(opened, id)}`;
+  return { severity: "error", summary: "Failed to thaw the state", detail };
 }
 
 /** The lock must outlive this process, and a thaw must be able to tell it from a run's. */

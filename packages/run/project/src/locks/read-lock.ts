@@ -24,6 +24,8 @@ export interface TakenLock {
   readonly reason: string | undefined;
   /** The lock's `Info`. */
   readonly info: string;
+  /** Set if the server keeps no reason with a lock, so that a freeze looks like this too. */
+  readonly mayBeFreeze?: true;
 }
 
 /** Look at a lock, without trying to take it. */
@@ -56,6 +58,7 @@ export function takenLock(holder: LockInfo): TakenLock {
     lastHeartbeat: undefined,
     reason,
     info,
+    ...(holder.mayBeFreeze && { mayBeFreeze: true }),
   };
 }
 

@@ -34,7 +34,9 @@ it.each([
   [{}, heldBy(7), ""],
   [{}, {}, ""],
 ])("names the holder of another tool's lock from %j and %j", (attributes, relationships, who) => {
-  expect(lockOfWorkspace({ attributes: { locked: true, ...attributes }, relationships }, "org/app")).toEqual({
+  expect(
+    lockOfWorkspace({ attributes: { locked: true, "locked-reason": null, ...attributes }, relationships }, "org/app"),
+  ).toEqual({
     id: "org/app",
     path: "org/app",
     who,
@@ -43,6 +45,16 @@ it.each([
     version: "",
     created: "",
   });
+});
+
+it.each([
+  [{}, {}, true],
+  [{}, heldBy("user-1"), true],
+  [{}, heldBy("run-1"), undefined],
+  [{ "locked-reason": "" }, heldBy("user-1"), undefined],
+])("cannot rule out a freeze on a server without reasons: %j and %j", (attributes, relationships, want) => {
+  const workspace = { attributes: { locked: true, ...attributes }, relationships };
+  expect(lockOfWorkspace(workspace, "org/app").mayBeFreeze).toBe(want);
 });
 
 it.each([false, undefined])("finds no lock where locked is %j, whatever reason is left", (locked) => {

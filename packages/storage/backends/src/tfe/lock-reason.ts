@@ -30,5 +30,13 @@ export function lockOfWorkspace(workspace: ApiResource, id: string): LockInfo | 
   if (described !== undefined) return { ...unknown, ...described, created: described.created ?? "" };
   const holderId = memberAt(workspace.relationships, "locked-by", "data", "id");
   const who = textOf(workspace, "locked-by") || (typeof holderId === "string" ? holderId : "");
-  return { ...unknown, who, info: reason && `reason: ${reason}` };
+  // OTF and Terrakube have no such attribute. On other servers, it is null or empty for a lock without a reason.
+  const keepsReasons = memberAt(workspace.attributes, "locked-reason") !== undefined;
+  const isHeldByRun = typeof holderId === "string" && holderId.startsWith("run-");
+  return {
+    ...unknown,
+    who,
+    info: reason && `reason: ${reason}`,
+    ...(!keepsReasons && !isHeldByRun && { mayBeFreeze: true }),
+  };
 }
