@@ -165,7 +165,11 @@ describe.skipIf(!haveMoto)("on S3 (needs moto_server)", () => {
     const locks = async (flags: string) => JSON.parse(/\{.*\}/s.exec(await run(`state locks -all ${flags}`))[0]);
     expect(await locks("-json")).toMatchObject({
       format_version: expect.stringMatching(/^1\./),
-      locks: JSON.parse(read("locks.json")).locks.map((lock) => ({ ...lock, age_seconds: expect.any(Number) })),
+      locks: JSON.parse(read("locks.json")).locks.map((lock) => ({
+        ...lock,
+        workspace: "default",
+        age_seconds: expect.any(Number),
+      })),
     });
 
     const shortLease = { LANDFORM_LOCK_LEASE: "1" };

@@ -141,7 +141,7 @@ Found 2 roots: busy, idle
     });
     server.objects.clear();
     await run("state locks -all -freeze=INC-1");
-    expect(keys()).toEqual([expect.stringMatching(/prod.*lock$/)]);
+    expect(keys()).toEqual(["app.tfstate.lock", expect.stringMatching(/prod.*lock$/)]);
     expect(await run("apply -all -auto-approve", 1)).toContain("Reason: INC-1");
     await run("state locks -all -thaw");
     await run("apply -all -auto-approve");

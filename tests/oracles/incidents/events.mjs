@@ -65,8 +65,8 @@ async function kill(event) {
   const held = locks.filter(({ status }) => status !== "unlocked");
   expect(
     "the locks after a kill",
-    held.map((lock) => [lock.root, lock.job?.url ?? undefined]),
-    [[root.name, author.url]],
+    held.map((lock) => [lock.root, lock.workspace, lock.job?.url ?? undefined]),
+    [[root.name, "default", author.url]],
   );
   await team.must(responder, root, `force-unlock -force ${held[0].id}`);
   if (author.tool === "terraform") return;

@@ -78,7 +78,7 @@ export { includeRemovedRoots } from "./run/include-removed.js";
 export { initUsableRoots } from "./run/init-usable-roots.js";
 export { keptDependencies } from "./run/kept-dependencies.js";
 export { lockRootModules } from "./run/lock-modules.js";
-export { actOnLocksOfRoots } from "./run/lock-roots.js";
+export { actOnLocksOfRoots, type WorkspaceLock } from "./run/lock-roots.js";
 export { openPerRootPlanFiles } from "./run/open-own-plans.js";
 export { type OwnPlanFiles, planFileOf } from "./run/own-plan-files.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";

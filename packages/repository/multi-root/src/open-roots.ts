@@ -69,7 +69,21 @@ async function assembleRootSet(
   };
   const past = { ...blocks, naming, env: options.env, openCopy: createCommitCopyOpener(options, naming) };
   const outer = once(() => rootsOutsideSet(found, options, evaluator.unitReader));
-  return { roots, unevaluated, outer, moves, past, stacks, unknownStacks, storedFilters, chooseAgain, scanner };
+  const openWithStages = (names: readonly string[]) =>
+    openRoots({ ...options, named: names.map((name) => `@${name}`) });
+  return {
+    openWithStages,
+    roots,
+    unevaluated,
+    outer,
+    moves,
+    past,
+    stacks,
+    unknownStacks,
+    storedFilters,
+    chooseAgain,
+    scanner,
+  };
 }
 
 /** Options with which opening reads no state, and starts only the programs that the paths of dependencies need. */

@@ -93,6 +93,8 @@ export interface RootSet {
    * `roots` and returned.
    */
   readonly chooseAgain?: (root: Root) => Promise<Root | undefined>;
+  /** Open the roots again, with the stages of these names. */
+  readonly openWithStages?: (names: readonly string[]) => Promise<WithDiagnostics<RootSet>>;
   /** The units generated from Terragrunt stack files, if there are any. */
   readonly stacks?: GeneratedStacks | undefined;
   /** The filters from `.terragrunt-filters` and `.terragrunt-excludes`, which apply to every selection. */

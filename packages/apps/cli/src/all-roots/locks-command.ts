@@ -6,17 +6,17 @@ import { rootsCommand } from "./roots-command.js";
 export const stateLocks = rootsCommand({
   synopsis: "state locks -all [options]",
   summary: "Show who holds the lock of every root, or stop all applies",
-  caution: "A root that cannot be read, frozen or thawed fails the command, and stops no other.",
+  caution:
+    "This covers every workspace and stage of a root, unless -root or TF_WORKSPACE names one. One that cannot be read, frozen or thawed fails the command, and stops no other.",
   options: lockActionOptions,
   flags: lockActionFlags,
   mostArguments: 0,
   printsDocument: () => true,
   async run({ context, set, selection, run, flags, given }) {
     const action = lockActionOf(context, { flags, given });
-    const changes = action && (await actOnLocksOfRoots(set, selection, action, run));
-    if (action === undefined || changes === undefined) return 1;
+    const locks = action && (await actOnLocksOfRoots(set, selection, action, run));
+    if (action === undefined || locks === undefined) return 1;
     run.showRepeats();
-    const locks = [...changes].map(([root, change]) => ({ root, change }));
     context.terminal.out(flags.json ? locksDocument(locks, Date.now()) : locksText(locks, action, Date.now()));
     return locks.every(({ change }) => change !== undefined) ? 0 : 1;
   },

@@ -38,7 +38,9 @@ export const stateLocks: Command = {
       onWait: (holder) => showLockHolder(context, holder),
     });
     report(context, diagnostics, { sources });
-    if (parsed.flags.json) terminal.out(locksDocument([{ root: environment?.root.name ?? ".", change }], Date.now()));
+    const root = environment?.root.name ?? ".";
+    const entry = { root, workspace: project.workspace, name: root, change };
+    if (parsed.flags.json) terminal.out(locksDocument([entry], Date.now()));
     else if (change !== undefined) terminal.out(`State: ${changeText(change, action, Date.now())}`);
     return change === undefined ? 1 : 0;
   },

@@ -1,16 +1,12 @@
 import { escapeLine } from "@landform/diagnostics";
 import { formatPlainJson } from "@landform/json-output";
+import type { WorkspaceLock } from "@landform/multi-root";
 import type { LockAction, LockChange, StateLock, TakenLock } from "@landform/project";
 
-/** The lock of one root. `change` is undefined if the command has failed there. */
-export interface RootLock {
-  readonly root: string;
-  readonly change: LockChange | undefined;
-}
-
-export function locksDocument(locks: readonly RootLock[], now: number): string {
-  const entries = locks.map(({ root, change }) => ({
+export function locksDocument(locks: readonly WorkspaceLock[], now: number): string {
+  const entries = locks.map(({ root, workspace, change }) => ({
     root,
+    workspace: workspace ?? null,
     status: change?.lock.kind ?? "failed",
     changed: change?.isChanged ?? false,
     ...(change && isTaken(change.lock) && lockDocument(change.lock, now)),
@@ -35,17 +31,23 @@ function lockDocument({ id, who, operation, job, created, lastHeartbeat, reason,
   };
 }
 
-/** Leaves out the roots about which there is nothing to say, and ends with a count of all. */
-export function locksText(locks: readonly RootLock[], action: LockAction, now: number): string {
-  const entries = locks.flatMap(({ root, change }) => {
+/** Leaves out the workspaces about which there is nothing to say, and ends with a count of all. */
+export function locksText(locks: readonly WorkspaceLock[], action: LockAction, now: number): string {
+  const listed = locks.filter(({ workspace }) => workspace !== undefined);
+  const byRoot = Map.groupBy(listed, ({ root }) => root);
+  const labelOf = ({ root, workspace, name }: WorkspaceLock): string =>
+    escapeLine(workspace !== undefined && byRoot.get(root)?.length !== 1 ? `${root} (${workspace})` : name);
+  const entries = locks.flatMap((entry) => {
+    const { change } = entry;
     const isQuiet = change === undefined || (change.lock.kind === "unlocked" && !change.isChanged);
-    return isQuiet ? [] : `${escapeLine(root)}: ${changeText(change, action, now)}`;
+    return isQuiet ? [] : `${labelOf(entry)}: ${changeText(change, action, now)}`;
   });
   const groups = Map.groupBy(locks, ({ change }) => change?.lock.kind);
   const counts = [...groups].flatMap(([kind, { length }]) => (kind ? `${length} ${countedAs[kind]}` : []));
-  const failed = (groups.get(undefined) ?? []).map(({ root }) => escapeLine(root));
+  const failed = (groups.get(undefined) ?? []).map(labelOf);
+  const counted = listed.every(({ root, name }) => name === root) ? "Roots" : "Workspaces";
   const summary = [
-    ...(counts.length === 0 ? [] : [`Roots: ${counts.join(", ")}.\n`]),
+    ...(counts.length === 0 ? [] : [`${counted}: ${counts.join(", ")}.\n`]),
     ...(failed.length === 0 ? [] : [`${failureLabels[action.kind]}: ${failed.join(", ")}\n`]),
   ];
   return [...entries, ...summary].join("");

@@ -132,17 +132,20 @@ export class LandformRoots {
     });
   }
 
-  /** Who holds the lock of each selected root. It never tries to take one. */
+  /**
+   * Who holds the lock of each selected root, and of its stages and other workspaces. The keys of those look like
+   * `app@pr-12` and `app (prod)`. It never tries to take a lock.
+   */
   showLocks(options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
     return this.#actOnLocks({ kind: "read" }, options);
   }
 
-  /** As `project.state.freeze`. If it fails for some roots, the others are still frozen. */
+  /** As `project.state.freeze`. It covers what `showLocks` does. If it fails for some, the others are still frozen. */
   freeze(reason: string, options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
     return this.#actOnLocks({ kind: "freeze", reason }, options);
   }
 
-  /** As `project.state.thaw`, for the selected roots. */
+  /** As `project.state.thaw`, for what `showLocks` covers. */
   thaw(options: SelectSettings = {}): Promise<Readonly<Record<string, StateLock>>> {
     return this.#actOnLocks({ kind: "thaw" }, options);
   }
@@ -151,10 +154,8 @@ export class LandformRoots {
     return this.#call(options, selectKeys, async (call, run) => {
       checkLockAction(call, action);
       if (action.kind !== "read") checkMayWrite(call, projectEnvironment(this.#options), `${action.kind} a state`);
-      const changes = await actOnLocksOfRoots(await this.#setFor(call, "state"), options, action, run);
-      return Object.fromEntries(
-        [...(changes ?? [])].flatMap(([name, change]) => (change ? [[name, change.lock]] : [])),
-      );
+      const locks = await actOnLocksOfRoots(await this.#setFor(call, "state"), options, action, run);
+      return Object.fromEntries((locks ?? []).flatMap(({ name, change }) => (change ? [[name, change.lock]] : [])));
     });
   }
 

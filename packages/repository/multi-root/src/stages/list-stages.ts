@@ -1,6 +1,7 @@
+import type { Backend } from "@landform/backends";
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import { openBackend } from "@landform/project";
+import type { Project } from "@landform/project";
 import {
   environmentsNamedBy,
   isAtOrBelow,
@@ -15,6 +16,7 @@ import { loadRoot } from "../link/load-root.js";
 import { openRoots } from "../open-roots.js";
 import { defaultRootParallelism, type Root, type RootSet } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";
+import { workspacesOfRoot } from "../select/root-workspaces.js";
 
 interface ListedStage {
   /** Such as `app@pr-12`. */
@@ -23,6 +25,11 @@ interface ListedStage {
 }
 
 type Listing = WithDiagnostics<readonly ListedStage[]>;
+
+interface SampleListing extends Listing {
+  /** Where the stages' workspaces were listed. Undefined after errors. */
+  readonly source?: { readonly project: Project; readonly backend: Backend };
+}
 
 /** Like `openRoots`, but a pattern such as `@pr-*` in `options.named` also opens the stages that have a state. */
 export async function openRootsWithStages(options: RootsOptions): Promise<WithDiagnostics<RootSet>> {
@@ -68,7 +75,7 @@ function matches(pattern: string, name: string, { directory }: RootSet): boolean
 }
 
 /** The stages with a workspace that have the prefix of `sample`, whose name ends with `sampleSuffix`. */
-export async function stagesLike(sample: Root, roots: readonly Root[]): Promise<Listing> {
+export async function stagesLike(sample: Root, roots: readonly Root[]): Promise<SampleListing> {
   const stem = sample.name.slice(0, -sampleSuffix.length);
   const failed = (reason: string, causes: readonly Diagnostic[] = []): Listing => ({
     value: [],
@@ -88,32 +95,20 @@ export async function stagesLike(sample: Root, roots: readonly Root[]): Promise<
   const lender = declared.find(
     (root) => root.settings.instance === sample.settings.borrowsFrom && backendKeyOf(root) === backendKeyOf(sample),
   );
-  const { value: workspaces, diagnostics } = await workspacesOf(lender ?? sample);
+  const { project, isLoaded, diagnostics: gaps } = await loadRoot(lender ?? sample, new Set(), "graph");
+  const { value: workspaces, diagnostics } = isLoaded ? await workspacesOfRoot(project) : { diagnostics: gaps };
   if (workspaces === undefined) return failed("Correct the problem above, or name each one in full.", diagnostics);
 
-  const value = workspaces
+  const value = workspaces.names
     .filter((workspace) => workspace.startsWith(before) && workspace.endsWith(after))
     .map((workspace) => ({ name: stem + workspace.slice(before.length, workspace.length - after.length), workspace }))
     .filter(({ name }) => name !== stem && environmentsNamedBy([name]).length > 0)
     .filter(
       ({ name, workspace }) => !declared.some((root) => root.name === name || root.options.workspace === workspace),
     );
-  return { value, diagnostics: [] };
-}
-
-async function workspacesOf(root: Root): Promise<WithDiagnostics<readonly string[] | undefined>> {
-  const { project, isLoaded, diagnostics: gaps } = await loadRoot(root, new Set(), "graph");
-  if (!isLoaded) return { value: undefined, diagnostics: gaps };
-  const backendAccess = { ...project.backendAccess, readOnly: true };
-  const opened = await openBackend({ ...project, backendAccess });
-  if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
-  const { value, diagnostics, isDenied } = await opened.value.workspaces();
-  if (isDenied) return { value: undefined, diagnostics: [listingDenied] };
-  return { value: hasErrors(diagnostics) ? undefined : value, diagnostics };
+  return { value, diagnostics: [], source: { project, backend: workspaces.backend } };
 }
 
 function backendKeyOf({ settings }: Root): string {
   return JSON.stringify([settings.backendFiles, settings.backendArguments]);
 }
-
-const listingDenied = rootError("Access denied", "These credentials may not list the workspaces of the backend.");
