@@ -53,6 +53,26 @@ it("destroys only stages by a pattern, also with their dependencies", async () =
   await run("plan -all -root=. -root=@pr-* -detailed-exitcode");
 });
 
+it("applies a stage's branch only to the declared roots that the command names", async () => {
+  const files = filesOf(guide);
+  const { box, run } = project(files);
+  const shared = () => box.read("network/terraform.tfstate.d/dev/terraform.tfstate");
+  await run("apply -all -root=@dev -auto-approve");
+  box.write({ "network/a.tf": resource, "app/a.tf": resource });
+  const before = shared();
+  const stage = "-all -root=@pr-1 -with-dependencies";
+  expect(await run(`init ${stage}`)).toContain("network@dev");
+  await run(`plan ${stage} -out-dir=plans`);
+  await run(`apply ${stage} -out-dir=plans`);
+  expect(await run(`apply ${stage} -auto-approve`)).toContain("were not named: network@dev.");
+  expect(shared()).toBe(before);
+  expect(box.read("app/terraform.tfstate.d/pr-1/terraform.tfstate")).toContain('"name": "a"');
+  const both = "apply -all -root=@pr-1 -root=network@dev -with-dependents -auto-approve";
+  expect(await run(both)).toContain("were not named: app@dev.");
+  expect(shared()).toContain('"name": "a"');
+  expect(box.read("app/terraform.tfstate.d/dev/terraform.tfstate")).not.toContain('"name": "a"');
+});
+
 it("destroys a stage after a move to a root without stages", async () => {
   const files = filesOf(guide);
   const { box, run } = project({ ...files, "app/a.tf": resource });

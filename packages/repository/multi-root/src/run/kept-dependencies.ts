@@ -5,7 +5,8 @@ import { type RootSelection, selectRoots } from "../select/select-roots.js";
 import { type OwnPlanFiles, planFileOf, resolveRootName } from "./own-plan-files.js";
 
 /**
- * The added dependencies for which a destroy has saved no separate plan, because it keeps them. Its other plans name them.
+ * The added roots that have no separate plan: the declared roots beside a stage, and the dependencies that a destroy keeps.
+ * The destroy's other plans name those.
  * Problems are left to the command that selects the roots and opens their plans.
  */
 export async function keptDependencies(
@@ -14,9 +15,10 @@ export async function keptDependencies(
   files: OwnPlanFiles,
   run: RootsRun,
 ): Promise<readonly string[]> {
-  const linked = selection.withDependencies && (await selectRoots(set, selection, { ...run, report() {} }, "graph"));
+  const addsRoots = selection.withDependencies || selection.withDependents;
+  const linked = addsRoots && (await selectRoots(set, selection, { ...run, report() {} }, "graph"));
   if (!linked) return [];
-  const { selected, addedDependencies, roots } = linked;
+  const { selected, addedDependencies, addedToStages, roots } = linked;
   const kept = new Set<string>();
   for (const name of selected.filter((each) => !addedDependencies.includes(each))) {
     const root = roots.get(name);
@@ -24,5 +26,5 @@ export async function keptDependencies(
     const saved = file && (await readPlanRecord(file, root.options)).value?.keptRoots;
     if (shape.list(shape.text)(saved)) for (const each of saved) kept.add(resolveRootName(name, each, set.directory));
   }
-  return addedDependencies.filter((name) => kept.has(name));
+  return [...addedToStages, ...addedDependencies.filter((name) => kept.has(name))];
 }

@@ -112,7 +112,7 @@ export async function matchRoots(
   const wanted = new Set(changed.value.names.filter(isIncluded));
   for (const name of wanted)
     for (const other of set.roots.get(name)?.settings.wants ?? [])
-      if (!isDestroy || !isStage(name) || isStage(other)) wanted.add(other);
+      if (!isStage(name) || isStage(other)) wanted.add(other);
   const leftOut = names.filter((name) => excluded.some((each) => matches(name, each)));
   const asked = all.filter(({ name }) => wanted.has(name) && !leftOut.includes(name));
   const runnable = asked.filter((root) => !isExcluded(root, selection));

@@ -21,6 +21,8 @@ export interface SelectedRoots extends LinkedRoots {
   readonly selected: readonly string[];
   /** The roots that only `withDependencies` has brought into the selection. */
   readonly addedDependencies: readonly string[];
+  /** The declared roots that only a dependency links to the selection of a stage. A plan leaves them out. */
+  readonly addedToStages: readonly string[];
   /** The roots that have been removed since the revision of `changedSince`. */
   readonly removed?: readonly string[];
   /**
@@ -60,7 +62,9 @@ export async function selectRoots(
     const root = set.roots.get(name);
     if (root === undefined || isExcluded(root, selection) || leftOut.includes(name)) chosen.delete(name);
   }
-  const spared = run.options?.mode === "destroy" ? declaredRootsAddedToStages(set, matched, chosen) : [];
+  const addedToStages = declaredRootsAddedToStages(set, matched, chosen);
+  // A stage runs a branch's code, which must not reach a declared root. Commands such as `init` still need those roots.
+  const spared = purpose === "run" || run.options?.mode === "destroy" ? addedToStages : [];
   for (const name of spared) chosen.delete(name);
   if (spared.length > 0) run.onLeftOut?.(sparedNote(spared));
   const undeclared = await loader.undeclaredVariables([...chosen]);
@@ -97,7 +101,7 @@ export async function selectRoots(
     followsChanges
       ? (await picture.withUnknownUpstream()).filter((name) => !chosen.has(name) && loader.isMember(name))
       : [];
-  return hasFailed ? undefined : { ...linked, selected, addedDependencies, removed, findUnlinked };
+  return hasFailed ? undefined : { ...linked, selected, addedDependencies, addedToStages, removed, findUnlinked };
 }
 
 /** Load the `matched` roots, and those that the selection adds. `wanted` has the matched ones and the added dependents. */
