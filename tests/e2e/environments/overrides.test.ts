@@ -1,4 +1,6 @@
 // @module-tag long
+import path from "node:path";
+import { open, openAll } from "landform";
 import { describe, expect, it } from "vitest";
 import { inProcessSandbox } from "../../support/in-process-sandbox.js";
 
@@ -54,6 +56,58 @@ describe("TF_WORKSPACE and TF_CLI_ARGS", () => {
   ])("%s with %j", async (line, env, said) => {
     const { code, stderr } = await inProcessSandbox(files).run(line.split(" "), { env });
     expect({ code, said: stderr.match(/^TF_.*/gm)?.join("\n") ?? "" }, stderr).toEqual({ code: 0, said });
+  });
+});
+
+describe("a variable file that the roots file gives to an environment", () => {
+  const refusal = "Variable file of another environment";
+  const tied = {
+    ".git/HEAD": "",
+    "landform.roots.hcl": `
+root "*" {
+  for_each  = ["dev", "prod"]
+  workspace = each.key
+}
+root "app" {
+  on_demand = { "pr-*" = "dev" }
+  var_files = ["../common.tfvars", each.key == "prod" ? "prod.tfvars" : "dev.tfvars"]
+}`,
+    "app/main.tf": 'variable "size" { default = 0 }\nresource "terraform_data" "a" {}',
+    "app/dev.tfvars": "size = 1",
+    "app/prod.tfvars": "size = 3",
+    "common.tfvars": "",
+    "extra.tfvars": "",
+    "web/main.tf": 'variable "size" { default = 0 }',
+  };
+
+  it.each([
+    ["-chdir=app apply -auto-approve -var-file=dev.tfvars", "prod", true],
+    ["-chdir=app destroy -auto-approve -var-file=../app/dev.tfvars -var-file=prod.tfvars", "prod", true],
+    ["-chdir=app import -var-file=dev.tfvars terraform_data.a id", "prod", true],
+    ["-chdir=app -root=@prod plan -var-file=dev.tfvars", undefined, true],
+    ["plan -all -var-file=app/dev.tfvars", undefined, true],
+    ["plan -all -root=web@prod -var-file=app/dev.tfvars", undefined, true],
+    ["-chdir=app plan -var-file=prod.tfvars -var-file=../common.tfvars -var-file=../extra.tfvars", "prod", false],
+    ["-chdir=app plan -var-file=dev.tfvars", "sandbox", false],
+    ["-chdir=app plan -state=other.tfstate -var-file=dev.tfvars", "prod", false],
+    ["-chdir=app -root=@pr-1 plan -var-file=prod.tfvars", undefined, false],
+    ["plan -all -root=@prod -var-file=app/prod.tfvars", undefined, false],
+    ["plan -all -var-file=common.tfvars", undefined, false],
+  ])("%s in the workspace %s is refused: %s", async (line, TF_WORKSPACE, isRefused) => {
+    const env = TF_WORKSPACE ? { TF_WORKSPACE } : {};
+    const { code, stderr } = await inProcessSandbox(tied).run(line.split(" "), { env });
+    expect([code, stderr.includes(refusal)], stderr).toEqual([isRefused ? 1 : 0, isRefused]);
+  });
+
+  it("is refused for another by the library", async () => {
+    const { directory } = inProcessSandbox(tied);
+    for (const selection of [{ workspace: "prod" }, { root: "@prod" }]) {
+      await using project = await open({ directory: path.join(directory, "app"), ...selection });
+      await expect(project.plan({ variableFiles: ["dev.tfvars"] })).rejects.toThrow(refusal);
+      expect((await project.plan({ variableFiles: ["prod.tfvars"] })).hasChanges).toBe(true);
+    }
+    const all = await openAll({ directory, variableFiles: ["app/dev.tfvars"] });
+    await expect(all.plan()).rejects.toThrow(refusal);
   });
 });
 

@@ -1,5 +1,5 @@
-import { escapeLine } from "@landform/diagnostics";
-import type { Project } from "@landform/project";
+import { type Diagnostic, escapeLine } from "@landform/diagnostics";
+import type { Project, VariableOption } from "@landform/project";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
 import { isBelowRootsFile } from "./roots-file.js";
@@ -16,4 +16,16 @@ export async function stateOwner(context: CommandContext, project: Project): Pro
 export async function showStateOwner(context: CommandContext, project: Project): Promise<void> {
   const text = context.hasUndeclaredState ? undefined : await stateOwner(context, project);
   if (text !== undefined) context.terminal.err(`${text}\n`);
+}
+
+/** Errors if the project has the state of a declared environment, and `variables` name the file of another. */
+export async function foreignVariableFiles(
+  context: CommandContext,
+  project: Project,
+  variables: readonly VariableOption[],
+): Promise<readonly Diagnostic[]> {
+  const namesFile = variables.some(({ kind }) => kind === "file");
+  if (!namesFile || context.unitDirectory !== undefined || !isBelowRootsFile(project.directory)) return [];
+  const { variableFileErrors } = await context.loadMultiRootChecks();
+  return variableFileErrors(project, variables, await projectOptions(context));
 }

@@ -17,6 +17,7 @@ export {
   ownerOfState,
   recordEnvironmentInit,
   rootOfEnvironment,
+  variableFileErrors,
 } from "./environment/environment-state.js";
 export {
   declaredEnvironmentsIn,

@@ -11,6 +11,7 @@ import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
 import { closingSession, isEmptyConfiguration, loadForLocalRun, openState, readInputs } from "../session.js";
+import { foreignVariableFiles } from "../state-owner.js";
 import { withAdoptProgress } from "../views/adopt-progress.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
@@ -93,6 +94,7 @@ async function withRoot(
   if (loaded === undefined) return 1;
   const { project, workspace } = loaded;
   if (isEmptyConfiguration(project) && report(context, [noConfigurationFiles(".", context.dialect)])) return 1;
+  if (report(context, await foreignVariableFiles(context, project, context.variables ?? []))) return 1;
   const inputs = await readInputs(context, project, {
     options: context.variables ?? [],
     missing: "require",

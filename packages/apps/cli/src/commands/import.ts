@@ -17,6 +17,7 @@ import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
 import { closingSession, loadForLocalRun, openState, readInputs } from "../session.js";
+import { foreignVariableFiles } from "../state-owner.js";
 import { showImport } from "../views/import-progress.js";
 import { type Message, prose, showMessage } from "../views/message.js";
 import { showsText } from "../views/output-mode.js";
@@ -71,6 +72,8 @@ export const importObject: Command = withJsonOption({
       const loaded = address && (await loadForLocalRun(loading, { configDirectory: parsed.flags.config || "." }));
       if (address === undefined || loaded === undefined || !isDeclared(context, loaded.project, address)) return 1;
       const { project, workspace } = loaded;
+      const foreignFiles = parsed.flags.state ? [] : await foreignVariableFiles(context, project, variables.options);
+      if (report(context, foreignFiles)) return 1;
       const inputs = await readInputs(loading, project, { options: variables.options, missing: "require", workspace });
       const session = inputs && (await openState(context, project, parsed.flags, "import", signal));
       if (session === undefined || inputs === undefined) return 1;

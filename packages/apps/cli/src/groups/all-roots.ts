@@ -10,6 +10,7 @@ export {
   openEnvironment,
   ownerOfState,
   stageOfWorkspace,
+  variableFileErrors,
   withEnvironmentWorkspace,
 } from "@landform/multi-root";
 export { environmentNames } from "@landform/repository";

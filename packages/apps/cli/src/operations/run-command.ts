@@ -21,7 +21,7 @@ import type { CommandContext } from "../command.js";
 import type { Interrupts } from "../interrupts.js";
 import { projectOptions } from "../project-options.js";
 import { isEmptyConfiguration, openForOperation, readInputs, stateAccess } from "../session.js";
-import { showStateOwner } from "../state-owner.js";
+import { foreignVariableFiles, showStateOwner } from "../state-owner.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import type { ApplyView } from "../views/live/apply-view.js";
 import { report } from "../views/report.js";
@@ -74,6 +74,8 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
     return fail(ignoredTofuFiles(project) ?? job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem({ mode }, generateConfigPath);
   if (cannotGenerate) return fail(cannotGenerate);
+  const foreignFiles = args.flags.state ? [] : await foreignVariableFiles(context, project, args.variables);
+  if (hasErrors(foreignFiles)) return fail(...foreignFiles);
   const findings = (await context.lint?.(project)) ?? [];
   if (job.mayRunRemotely) {
     const { value: workspace, diagnostics: problems } = await findRemoteWorkspace(project);

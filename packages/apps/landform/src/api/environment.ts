@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
-import type { FindStage, PlanToReview, Project } from "@landform/project";
+import type { FindStage, PlanToReview, Project, VariableOption } from "@landform/project";
 import { ancestorsOf, type ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { OpenOptions } from "./options.js";
@@ -53,6 +53,18 @@ export async function checkRefusals(call: Call, { environment }: Settings): Prom
   if (environment) call.check(await (await import("@landform/multi-root")).environmentRefusals(environment));
 }
 
+/** Also without `root`, since a workspace or a backend can select the state of a declared environment. */
+export async function checkVariableFiles(
+  call: Call,
+  { project: shared }: Settings,
+  project: Project,
+  variables: readonly VariableOption[],
+): Promise<void> {
+  // A backend that the caller supplies has none of the declared states.
+  if (shared.backend || !variables.some(({ kind }) => kind === "file") || !isBelowRootsFile(project.directory)) return;
+  call.check(await (await import("@landform/multi-root")).variableFileErrors(project, variables, shared));
+}
+
 export async function checkSavedPlan(
   call: Call,
   { environment, project }: Settings,
@@ -72,9 +84,11 @@ export async function recordInit(call: Call, { environment }: Settings, initiali
 /** Without `root`, a workspace or a saved plan can still select a stage. */
 export function stageFinder(environment: SelectedEnvironment | undefined): FindStage {
   return async (run) => {
-    const mayBeStage = environment
-      ? environment.root.settings.isStage
-      : ancestorsOf(run.directory).some((each) => existsSync(path.join(each, "landform.roots.hcl")));
+    const mayBeStage = environment ? environment.root.settings.isStage : isBelowRootsFile(run.directory);
     return mayBeStage ? (await import("@landform/multi-root")).findStage(run) : undefined;
   };
+}
+
+function isBelowRootsFile(directory: string): boolean {
+  return ancestorsOf(directory).some((each) => existsSync(path.join(each, "landform.roots.hcl")));
 }

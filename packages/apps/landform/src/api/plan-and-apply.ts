@@ -51,7 +51,7 @@ import {
 } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Call } from "./call.js";
-import { checkSavedPlan } from "./environment.js";
+import { checkSavedPlan, checkVariableFiles } from "./environment.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
 import { maskedResultLines } from "./json-lines.js";
@@ -90,6 +90,7 @@ export async function withProject<T>(
 ): Promise<T> {
   const given = runner.variables(call, options);
   const project = await runner.load(call, given);
+  await checkVariableFiles(call, runner.settings, project, given);
   call.check(undeclaredVariables(project, runner.settings.options, options));
   const variables = call.take(await readVariables(project, given));
   const first = await use({ project, variables }, (state) => !runner.mayInit || !lacksProviders(project, state));

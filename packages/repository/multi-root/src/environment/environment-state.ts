@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { isSameLocation } from "@landform/backends";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { commandOf, shellWord } from "@landform/dialect";
-import { type Project, type ProjectOptions, settingsInUse, settingsWith } from "@landform/project";
-import { abbreviatedNameList, splitDataDirectory } from "@landform/repository/roots";
+import { type Project, type ProjectOptions, settingsInUse, settingsWith, type VariableOption } from "@landform/project";
+import { abbreviatedNameList, RootNaming, splitDataDirectory } from "@landform/repository/roots";
 import {
   backendOfRoot,
   loadUninitializedRoot,
@@ -18,6 +18,7 @@ import { recordWorkspace } from "../link/record-workspace.js";
 import type { Root } from "../root.js";
 import { stateLocationOf } from "../state-location-of.js";
 import { declaredEnvironmentsIn, type SelectedEnvironment } from "./open-environment.js";
+import { foreignFileErrors } from "./variable-files.js";
 
 /** What all projects of a command share, such as the dialect. */
 type Shared = Pick<ProjectOptions, "dialect" | "providers" | "cliConfig" | "log">;
@@ -68,6 +69,33 @@ export async function ownerOfState(project: Project, shared: Shared): Promise<St
     return { kind: "none", text: `This state belongs to none of the environments ${names}. ${advice}` };
   const text = `This state may belong to ${abbreviatedNameList(unknown)}. Select an environment with -root.`;
   return first.instance === undefined ? undefined : { kind: "unknown", text };
+}
+
+/** Errors if `project` has the state of a declared environment, and `variables` name the file of another. */
+export async function variableFileErrors(
+  project: Project,
+  variables: readonly VariableOption[],
+  shared: Shared,
+): Promise<readonly Diagnostic[]> {
+  const { directory, env } = project;
+  const declared = await declaredEnvironmentsIn(directory, mergeEnvironments(env, { TF_WORKSPACE: undefined }));
+  const base = declared[0]?.roots.path;
+  if (base === undefined) return [];
+  const naming = new RootNaming(base, base);
+  for (const environment of declared) {
+    const { name, root } = environment;
+    const errors = foreignFileErrors({ name, directory, settings: root.settings, variables }, naming);
+    if (errors.length > 0 && (await runsIn(environment, project, shared))) return errors;
+  }
+  return [];
+}
+
+/** Whether `-root` has selected the environment, or else the project's workspace and backend lead to its state. */
+async function runsIn(environment: SelectedEnvironment, project: Project, shared: Shared): Promise<boolean> {
+  if (project.instance !== undefined) return project.instance === environment.instance;
+  const location = await stateLocationOf(project);
+  const other = location && (await loadUninitializedRoot(rootOfEnvironment(environment, shared))).location;
+  return location !== undefined && other !== undefined && isSameLocation(location, other);
 }
 
 /** An error if the last `init` has not set up the backend arguments that the roots file gives now. */

@@ -2,19 +2,13 @@
 // when the roots file overrides TF_WORKSPACE.
 import path from "node:path";
 import { isSameLocation, missingArguments, stateLocation } from "@landform/backends";
-import { DiagnosticList, once } from "@landform/diagnostics";
 import { declaredBackend } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
-import {
-  abbreviatedNameList,
-  RootNaming,
-  type RootSettings,
-  RootsDirectory,
-  selectedWorkspace,
-} from "@landform/repository/roots";
+import { abbreviatedNameList, RootNaming, selectedWorkspace } from "@landform/repository/roots";
 import { openUninitialized } from "@landform/repository/states";
 import { isWithin, mergeEnvironments, realPath } from "@landform/system";
 import type { Root } from "../root.js";
+import { type Environment, environmentAt, environmentsOf } from "./variable-files.js";
 
 /** What the process environment adds to a command. */
 export interface Overrides {
@@ -44,12 +38,12 @@ export async function findOverrides(
   naming: Pick<RootNaming, "base" | "directory">,
   overrides: Overrides,
 ): Promise<readonly Override[]> {
-  const environments = once(async () => environmentsOf(new RootNaming(naming.base, naming.directory)));
+  const rootNaming = new RootNaming(naming.base, naming.directory);
   const found: Override[] = [];
   for (const root of roots) {
     const texts = [await otherWorkspace(root, overrides), await otherBackend(root, overrides)];
     for (const flag of overrides.flags) {
-      if (flag.name === "var-file") texts.push(otherVariableFile(root, flag, await environments()));
+      if (flag.name === "var-file") texts.push(otherVariableFile(root, flag, environmentsOf(rootNaming)));
       if (flag.name === "state" || flag.name === "state-out")
         texts.push([`${flag.variable} gives`, `another state file, with -${flag.name}=${flag.value}.`]);
     }
@@ -116,24 +110,4 @@ function isInOwnDirectory(file: string, own: Environment, all: readonly Environm
   const isNearer = ({ directory }: Environment): boolean =>
     directory.length > own.directory.length && isWithin(file, directory);
   return isWithin(file, own.directory) && !all.some(isNearer);
-}
-
-/** An environment with the real paths of its directory and its `var_files`. */
-interface Environment {
-  readonly name: string;
-  readonly directory: string;
-  readonly files: readonly string[];
-}
-
-function environmentsOf({ base, shown }: RootNaming): readonly Environment[] {
-  const ignored = new DiagnosticList();
-  const roots = new RootsDirectory(base, ignored);
-  return roots
-    .expand(roots.search(roots.list(ignored), ignored).paths, ignored)
-    .map((root) => environmentAt(shown(root.name), roots.directoryOf(root), root.settings));
-}
-
-function environmentAt(name: string, directory: string, { variableFiles }: RootSettings): Environment {
-  const files = variableFiles.flatMap((each) => realPath(path.resolve(directory, each)) ?? []);
-  return { name, directory: realPath(directory) ?? path.resolve(directory), files };
 }

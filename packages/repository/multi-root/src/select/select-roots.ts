@@ -3,6 +3,7 @@ import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnos
 import { sharedStateErrors, sharedStateWarnings } from "@landform/repository/picture";
 import { abbreviatedNameList } from "@landform/repository/roots";
 import type { AffectedRoots } from "../changes/affected-roots.js";
+import { foreignFileErrors } from "../environment/variable-files.js";
 import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
 import { RootLoader } from "../link/root-loader.js";
@@ -88,7 +89,7 @@ export async function selectRoots(
     ...sharedStates,
     ...possiblyShared,
     ...cycleErrors(linked, chosen),
-    ...(purpose === "run" ? sharedDirectoryErrors(members) : []),
+    ...(purpose === "run" ? [...sharedDirectoryErrors(members), ...variableFileErrorsOf(members, set)] : []),
     ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));
@@ -126,6 +127,13 @@ function declaredRootsAddedToStages(
 ): readonly string[] {
   const isStage = (name: string): boolean => roots.get(name)?.settings.isStage === true;
   return matched.some(isStage) ? [...chosen].filter((name) => !isStage(name) && !matched.includes(name)) : [];
+}
+
+/** Errors for the environments that a `-var-file` for all roots gives the file of another. */
+function variableFileErrorsOf(roots: readonly LinkedRoot[], { past }: RootSet): readonly Diagnostic[] {
+  return roots.flatMap(({ name, settings, former, options: { directory, variables = [] } }) =>
+    past && !former ? foreignFileErrors({ name, directory, settings, variables }, past.naming) : [],
+  );
 }
 
 /**
