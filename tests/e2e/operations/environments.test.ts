@@ -186,7 +186,8 @@ it("guards a single environment whose state has been left behind", async () => {
   await run("apply -all -auto-approve");
   const instances = 'root "app" {\n for_each = ["prod"]\n workspace = each.key\n}\n';
   box.write({ "landform.roots.hcl": instances });
-  expect(await run("-root=app@prod plan")).toContain("Warning: State may have been left behind");
+  expect(await run("-root=app@prod plan")).toContain("Error: Objects would be created twice");
+  for (const line of ["why -all", "moves -all"]) expect(await run(line)).not.toContain("Error");
   box.write({ "landform.roots.hcl": `${instances}moved {\n from = "app"\n to = "app@prod"\n}` });
   expect(await run("-root=app@prod plan")).toContain("Error: Move between roots is pending");
 });

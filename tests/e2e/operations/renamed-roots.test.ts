@@ -35,7 +35,7 @@ it.skipIf(!haveTerraform)(
     git("rm -rq old");
     box.write(root("new"));
     expect((await terraform("init")).code).toBe(0);
-    expect((await run("-chdir=new plan -no-color")).stdout).toContain("Warning: Root may have been renamed");
+    expect((await run("-chdir=new plan -no-color")).stderr).toContain("Error: Objects would be created twice");
     expect((await run("moves -all -write")).stdout).toContain("These blocks keep 3 objects.");
     expect(box.read("landform.roots.hcl")).toBe('moved {\n  from = "old"\n  to   = "new"\n}\n');
     const resourcesOf = (text) => JSON.parse(text ?? "{}").resources ?? [];

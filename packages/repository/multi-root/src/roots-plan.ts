@@ -39,6 +39,10 @@ export interface LikelyRename {
   readonly from: string;
   /** The number of objects in the abandoned state. */
   readonly count: number;
+  /** Whether the plan would create most of them again, which fails it. A stage is meant to copy other environments. */
+  readonly isRefused: boolean;
+  /** The arguments of the `removed` block which says that the root is a new copy. */
+  readonly removal: { readonly from: string; readonly commit?: string };
   /** The `moved` block that would keep the objects. Absent if several environments fit equally well. */
   readonly block?: MovedBlock;
 }

@@ -37,3 +37,10 @@ export interface RootRemoval {
   readonly destroy: boolean;
   readonly range: SourceRange;
 }
+
+/** A `removed` block with a `commit`: the state that the root had in that commit stays as it is, and the root starts anew. */
+export interface StateRemoval {
+  readonly root: string;
+  readonly commit: string;
+  readonly range: SourceRange;
+}

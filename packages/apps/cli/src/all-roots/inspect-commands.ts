@@ -207,7 +207,10 @@ export const why = rootsCommand({
   async run(job) {
     const { context, flags } = job;
     const [address, file] = job.args;
-    const plan = file === undefined ? (await planSelected(job, {}))?.first : await openSaved(job, file, "show");
+    const plan =
+      file === undefined
+        ? (await planSelected(job, { allowsLikelyRenames: true }))?.first
+        : await openSaved(job, file, "show");
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
     const explanations = await explainRoots(plan, address);
     const text = explanationsText(explanations) || noChangeText(plan, address);

@@ -59,10 +59,16 @@ export async function renamedRoots(
       const isWholeDirectory = suffix !== "" && to.endsWith(suffix) && !directories.has(pathOf(old));
       const block = isWholeDirectory ? { from: pathOf(old), to: to.slice(0, -suffix.length) } : { from: old.name, to };
       const { inFile = String } = set.past?.naming ?? {};
-      return [
-        to,
-        { kind: "renamed", from: old.name, count, block: { from: inFile(block.from), to: inFile(block.to) } },
-      ];
+      const { isStage, instance } = set.roots.get(to)?.settings ?? {};
+      const rename: LikelyRename = {
+        kind: "renamed",
+        from: old.name,
+        count,
+        isRefused: !isStage || instance === old.settings.instance,
+        removal: { from: inFile(block.from) },
+        block: { from: inFile(block.from), to: inFile(block.to) },
+      };
+      return [to, rename];
     }),
   );
 }

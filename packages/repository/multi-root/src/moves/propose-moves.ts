@@ -11,7 +11,8 @@ import type { Action } from "@landform/plan";
 import { hideKeys } from "@landform/project";
 import type { MoveEnd, RootMove, RootNaming } from "@landform/repository/roots";
 import type { ObjectMove } from "../root-move.js";
-import type { LikelyRename, MovedBlock, RootPlan } from "../roots-plan.js";
+import type { MovedBlock, RootPlan } from "../roots-plan.js";
+import { abandonedStateNote } from "./abandoned-state.js";
 import { addressesIn, formatMoveEnd, formatRootAddress, movedAddress } from "./follow-moves.js";
 import { managedChanges } from "./guard-moves.js";
 import { guessMovedObjects, type PlannedObject } from "./likely-pairs.js";
@@ -119,25 +120,15 @@ export function withMovesHints(roots: readonly RootPlan[], chdir = "."): readonl
   const { blocks } = findBlocks(roots);
   const command = `${commandFor({ chdir })} moves -all`;
   return roots.map((root) => {
-    if (root.likelyRename !== undefined)
-      return { ...root, notes: [...root.notes, abandonedStateNote(root.likelyRename, `${command} -write`)] };
+    if (root.likelyRename !== undefined) {
+      // A failed root has the same advice in its error.
+      const note = root.status === "failed" ? [] : [abandonedStateNote(root.likelyRename, `${command} -write`)];
+      return { ...root, notes: [...root.notes, ...note] };
+    }
     const sources = [...new Set(blocks.flatMap(({ from, to }) => (to.root === root.name ? from.root : [])))];
     const hint = `Some objects to create look like objects to destroy in ${sources.join(" and ")}. If they have moved here, run "${command}".`;
     return sources.length === 0 ? root : { ...root, notes: [...root.notes, hint] };
   });
-}
-
-export function abandonedStateNote({ kind, from, block }: LikelyRename, command: string): string {
-  if (kind === "renamed")
-    return `This root looks like the removed ${from}, and would create its objects a second time. If it has been renamed, run "${command}".`;
-  const cause =
-    kind === "relocated"
-      ? "This root had another backend or workspace before"
-      : `The state that ${from} had before it got environments belongs to none of them`;
-  const advice = block
-    ? `To move that state here, run "${command}".`
-    : `To keep them, add a moved block from "${from}" to the environment that takes them over.`;
-  return `${cause}, so its objects would stay behind and be created a second time. ${advice}`;
 }
 
 function objectsIn(roots: readonly RootPlan[], action: Action): readonly PlannedObject[] {

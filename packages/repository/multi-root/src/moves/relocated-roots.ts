@@ -1,8 +1,9 @@
-import { nameAtCommit, pathOf } from "@landform/repository/roots";
+import { nameAtCommit, pathOf, pathRefersToRoot } from "@landform/repository/roots";
 import { RootHistory, withRootName } from "../changes/root-history.js";
 import type { Root, RootSet, RootsPast } from "../root.js";
 import type { LikelyRename, RootPlan } from "../roots-plan.js";
 import type { FormerStates } from "./former-states.js";
+import type { ReadState } from "./read-state.js";
 import { countMatchingObjects, countObjects } from "./same-objects.js";
 import { StateChanges } from "./state-changes.js";
 
@@ -62,8 +63,9 @@ async function abandonedStatesIn(
   directory: string,
   commit: string,
   fresh: readonly FreshRoot[],
-  { set, past, history, states }: Search,
+  search: Search,
 ): Promise<ReadonlyMap<string, LikelyRename>> {
+  const { set, past, history, states } = search;
   const left = new Map<string, LikelyRename>();
   const earlier = (await history.hadRoot(commit, directory)) ? await history.at(commit, directory) : undefined;
   const { inFile } = past.naming;
@@ -74,22 +76,42 @@ async function abandonedStatesIn(
     if (hasBlock || (same === undefined && !isSplit) || (isSplit && set.roots.has(old.name))) continue;
     const state = await states.of(withRootName(old, nameAtCommit(old.name, commit)));
     const count = state.kind === "held" ? countObjects(state.state) : 0;
-    if (state.kind !== "held" || count === 0) continue;
+    if (state.kind !== "held" || count === 0 || (await hasRemovedBlock(old.name, state, search))) continue;
     const from = old.name;
+    const removal = { from: inFile(from), commit: commit.slice(0, 12) };
     if (same !== undefined) {
-      const block = { from: inFile(from), to: inFile(from), commit: commit.slice(0, 12) };
-      left.set(from, { kind: "relocated", from, count, block });
+      const isRefused = (await countMatchingObjects(state.state, same)) * 2 > count;
+      const block = { from: removal.from, to: removal.from, commit: removal.commit };
+      left.set(from, { kind: "relocated", from, count, isRefused, removal, block });
       continue;
     }
     const scores = await Promise.all(fresh.map((plan) => countMatchingObjects(state.state, plan)));
-    const heirs = fresh.filter((_, index) => scores[index] === Math.max(...scores));
+    const best = Math.max(...scores);
+    const heirs = fresh.filter((_, index) => scores[index] === best);
     const environments = [...set.roots.values()].filter((root) => pathOf(root) === directory);
     // Suggest a `moved` block only if all environments were planned, because an unplanned one might fit better.
     const isClear = heirs.length === 1 && fresh.length === environments.length;
-    for (const { name } of heirs) {
+    for (const { name, root } of heirs) {
       const block = { from: inFile(from), to: inFile(name) };
-      left.set(name, { kind: "split", from, count, ...(isClear && { block }) });
+      const isRefused = best * 2 > count && !root.settings.isStage;
+      left.set(name, { kind: "split", from, count, isRefused, removal, ...(isClear && { block }) });
     }
   }
   return left;
+}
+
+/**
+ * Whether a `removed` block leaves this earlier state of the root `name` behind. States are compared rather than commits,
+ * because many commits have the same state, and a merge changes which of them is the last.
+ */
+async function hasRemovedBlock(name: string, { version }: ReadState, search: Search): Promise<boolean> {
+  const { past, history, states } = search;
+  for (const { commit } of past.stateRemovals.filter(({ root }) => pathRefersToRoot(root, name))) {
+    const earlier = nameAtCommit(name, commit);
+    const found = await history.find(earlier, true);
+    const root = found.kind === "found" ? found.roots.find((each) => each.name === earlier) : undefined;
+    const state = root && (await states.of(root));
+    if (state?.kind === "held" && state.version.lineage === version.lineage) return true;
+  }
+  return false;
 }

@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
-import { commandFor } from "@landform/dialect";
+import { commandFor, isOwnName } from "@landform/dialect";
 import type { PlanToReview } from "@landform/project";
 import { findRootsFile, rootsFileName } from "@landform/repository";
 import { definesRoot } from "@landform/repository/reads";
@@ -11,22 +11,24 @@ import { openRootsNamed } from "../open-roots.js";
 import { defaultRootParallelism } from "../root.js";
 import type { RootsOptions } from "../roots-options.js";
 import type { LikelyRename } from "../roots-plan.js";
+import { abandonedStateError, abandonedStateNote } from "./abandoned-state.js";
 import { FormerStates } from "./former-states.js";
 import { movingCommand } from "./guard-moves.js";
 import { renamedRoots } from "./likely-renames.js";
-import { abandonedStateNote } from "./propose-moves.js";
 import { findRootsWithMovedState } from "./relocated-roots.js";
 import { workspaceForOtherRoots } from "./shared-workspace.js";
 
 /**
- * Warn if a single root, planned from an empty state, would recreate the objects of an abandoned state: that of a root
- * deleted when this directory was added, or its own under an earlier backend or workspace.
+ * Report if a single root, planned from an empty state, would recreate the objects of an abandoned state: that of a root
+ * deleted when this directory was added, or its own under an earlier backend or workspace. That is an error if most objects
+ * match, except with `onlyWarns`, for an exact plan, and under a link that stands in for another tool.
  */
 export async function abandonedStateWarnings(
   shown: PlanToReview,
   directory: string,
   options: Pick<RootsOptions, "project" | "dialect" | "program" | "env">,
   signal: AbortSignal,
+  { onlyWarns = false } = {},
 ): Promise<readonly Diagnostic[]> {
   const { parent, instance } = splitDataDirectory(options.env.TF_DATA_DIR);
   const TF_DATA_DIR = instance === undefined || path.isAbsolute(parent ?? "") ? undefined : parent;
@@ -61,8 +63,16 @@ export async function abandonedStateWarnings(
     const left =
       (renames ? renames.get(name) : undefined) ?? (await findRootsWithMovedState(plans, set, states)).get(name);
     if (left === undefined) return [];
+    const { chdir = "." } = shown.project.dialect.target ?? {};
+    const isUnderLink = options.program !== undefined && !isOwnName(options.program);
+    if (left.isRefused && !onlyWarns && !shown.plan.exact && !isUnderLink) {
+      // Without a roots file, the names in the blocks start at the top of the repository.
+      const toBase = base === undefined ? path.join(chdir, path.relative(own, top)) : chdir;
+      const file = base === undefined ? `${rootsFileName} at the top of the repository` : rootsFileName;
+      return [abandonedStateError(left, toBase, file)];
+    }
     const stage = set.roots.get(name)?.settings.isStage ? instance : undefined;
-    return [abandonedStateWarning(left, commandFor({ chdir: shown.project.dialect.target?.chdir }), stage)];
+    return [abandonedStateWarning(left, commandFor({ chdir }), stage)];
   } catch (error) {
     if (error instanceof GitFailure) return [];
     throw error;

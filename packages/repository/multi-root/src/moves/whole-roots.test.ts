@@ -106,6 +106,16 @@ async function setUp(files) {
 }
 
 const notesOf = ({ roots }) => roots.flatMap(({ name, notes }) => notes.map((note) => `${name}: ${note}`));
+/** The details of the errors with which a plan refuses to create objects twice. */
+const refusalsOf = (planning) =>
+  planning.then(
+    () => [],
+    ({ diagnostics }) =>
+      diagnostics.filter(({ severity }) => severity === "error").map(({ summary, detail }) => `${summary}: ${detail}`),
+  );
+const refusal = (text) => expect.stringMatching(new RegExp(`^Objects would be created twice: .*${text}`, "s"));
+/** The `removed` block that a refusal offers. */
+const wayOut = ([text]) => text.slice(text.indexOf("removed {"));
 const expectSilence = (plan) => expect([plan.hasChanges, plan.warnings, notesOf(plan)]).toEqual([false, [], []]);
 
 describe("a moved block for a whole root", () => {
@@ -135,11 +145,16 @@ describe("a moved block for a whole root", () => {
   it("is proposed by the plan that would create the root again, committed or not", async () => {
     const repo = await setUp({ ...before, ...root("retired", thing("z")) });
     repo.write({ old: null, retired: null, ...root("new", thing("a")), ...root("other", thing("y")) });
-    const want = [expect.stringMatching(/^new: This root looks like the removed old, and would create/)];
-    expect(notesOf(await repo.plan())).toEqual(want);
+    const refusals = await refusalsOf(repo.plan());
+    expect(refusals).toEqual([refusal('looks like the removed old, .*moved {\n +from = "old"\n +to   = "new"')]);
     repo.commit();
     repo.commit();
-    expect(notesOf(await repo.plan())).toEqual(want);
+    expect([await refusalsOf(repo.apply()), repo.calls]).toEqual([refusals, []]);
+    repo.write({ "new/landform.hcl": "exact = true" });
+    expect(notesOf(await repo.plan())).toEqual([expect.stringMatching(/^new: This root looks like the removed old/)]);
+    repo.commit({ "new/landform.hcl": "", [file]: wayOut(refusals) });
+    await repo.apply();
+    expect([repo.calls.sort(), repo.names("old")]).toEqual([["create a", "create y"], ["a"]]);
   });
 
   it("moves a unit whose key follows its path, with a unit that depends on it", async () => {
@@ -296,7 +311,7 @@ describe("a removed block", () => {
     const [from, to] = ["live/.terragrunt-stack/old", "live/.terragrunt-stack/new"];
     const repo = await setUp({ ...shared, ...unit("units/a", "", thing("a")), ...stack("old") });
     repo.commit(stack("new"));
-    expect(await (await repo.plan()).summaryText()).toContain(`looks like the removed ${from}`);
+    expect(await refusalsOf(repo.plan())).toEqual([refusal(`looks like the removed ${from}`)]);
     repo.commit({ [file]: moved(from, to) });
     await repo.apply();
     expect([repo.calls, repo.names(from), repo.names(to)]).toEqual([[], [], ["a"]]);
@@ -455,13 +470,35 @@ describe("a root that gets another state", () => {
     repo.commit(after);
     repo.commit({ "README.md": "" });
     for (const settings of [{}, { changedSince: commit }])
-      expect(notesOf(await fresh(repo, settings))).toEqual([
-        expect.stringContaining("had another backend or workspace"),
-      ]);
+      expect(await refusalsOf(fresh(repo, settings))).toEqual([refusal("had another backend or workspace")]);
     repo.commit({ [file]: `${after[file] ?? ""}\n${relocation("app", commit)}` });
     await (await repo.all()).apply(await (await repo.plan()).bytes());
     expect([repo.calls, repo.names("old"), repo.names(key)]).toEqual([[], [], ["a"]]);
     expectSilence(await repo.plan());
+  });
+
+  it("starts anew with a removed block for any commit that had the old state, and for that state only", async () => {
+    const repo = await setUp(app("old"));
+    const first = repo.git("rev-parse", "HEAD").toString().trim();
+    repo.commit({ "README.md": "" });
+    repo.commit(app("new"));
+    const block = wayOut(await refusalsOf(fresh(repo))).replace(/"[\da-f]{12}"/, `"${first}"`);
+    repo.commit({ [file]: block.replace("false", "true") });
+    await expect(fresh(repo)).rejects.toThrow("Invalid removed block");
+    repo.commit({ [file]: block });
+    await (await repo.all(repo.clone())).apply();
+    expect([repo.calls, repo.names("old"), repo.names("new")]).toEqual([["create prod"], ["a"], ["a"]]);
+    repo.commit(app("third"));
+    expect(await refusalsOf(fresh(repo))).toEqual([refusal("had another backend or workspace")]);
+  });
+
+  it.each([
+    { what: "key", settings: 'backend_config = { path = "STATES/new.json" }', want: "had another backend" },
+    { what: "environment", settings: 'for_each = ["dev"]\n workspace = each.key', want: "before it got environments" },
+  ])("gets only a note if its objects have other names after a new $what", async ({ settings, want }) => {
+    const repo = await setUp(app("old"));
+    repo.commit({ [file]: `root "app" {\n ${settings}\n variables = { env = "other" }\n}` });
+    expect(notesOf(await fresh(repo))).toEqual([expect.stringContaining(want)]);
   });
 
   it("is destroyed in its new state by a block that has replaced the moved block", async () => {
@@ -477,19 +514,21 @@ describe("a root that gets another state", () => {
   it("is reported after a new key of all units", async () => {
     const repo = await setUp({ ...shared, ...unit("db", "", thing("a")) });
     repo.commit({ "root.hcl": shared["root.hcl"].replace(".json", "-new.json") });
-    expect(notesOf(await fresh(repo))).toEqual([expect.stringContaining("had another backend or workspace")]);
+    expect(await refusalsOf(fresh(repo))).toEqual([refusal("had another backend or workspace")]);
   });
 
   it.each([
-    { prod: "prod", want: [expect.stringMatching(/^app@prod: The state that app had before .* moves -all -write/)] },
+    { prod: "prod", want: [refusal('The state that app had before .* moves -all -write.*to   = "app@prod"')] },
     { prod: "default", want: [] },
   ])("is reported after it has become instances, unless one keeps it: $prod", async ({ prod, want }) => {
     const repo = await setUp(app("old"));
     const workspace = `workspace = each.key == "prod" ? "${prod}" : each.key`;
-    repo.commit({
-      [file]: `root "app" {\n for_each = ["dev", "prod"]\n ${workspace}\n variables = { env = each.key }\n}`,
-    });
-    expect(notesOf(await repo.plan())).toEqual(want);
+    const instances = `root "app" {\n for_each = ["dev", "prod"]\n ${workspace}\n variables = { env = each.key }\n}\n`;
+    repo.commit({ [file]: instances });
+    const refusals = await refusalsOf(repo.plan());
+    expect(refusals).toEqual(want);
+    if (refusals.length > 0) repo.commit({ [file]: instances + wayOut(refusals) });
+    expect(notesOf(await repo.plan())).toEqual([]);
   });
 });
 
@@ -497,5 +536,5 @@ it("initializes a renamed directory that has brought its backend settings along"
   const repo = await setUp(root("old", thing("a")));
   repo.git("mv", "old", "new");
   repo.write(root("new", thing("a")));
-  expect(notesOf(await repo.plan())).toEqual([expect.stringContaining("This root looks like the removed old")]);
+  expect(await refusalsOf(repo.plan())).toEqual([refusal("This root looks like the removed old")]);
 });

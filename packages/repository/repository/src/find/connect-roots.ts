@@ -1,6 +1,6 @@
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { type RootSettings, rootError } from "../root.js";
-import type { RootMove, RootRemoval, RootRename } from "../root-move.js";
+import type { RootMove, RootRemoval, RootRename, StateRemoval } from "../root-move.js";
 import type { DeclaredRoot } from "./expand-roots.js";
 import type { Directory } from "./list-directories.js";
 import { pathOf } from "./path-patterns.js";
@@ -44,6 +44,7 @@ export interface RootBlocks {
   readonly renames: readonly RootRename[];
   readonly formerNames: readonly FormerName[];
   readonly removals: readonly RootRemoval[];
+  readonly stateRemovals: readonly StateRemoval[];
 }
 
 /**
@@ -92,13 +93,14 @@ export class RootConnections {
 
   /** The `moved` and `removed` blocks as they are written, for a search that has not covered all roots. */
   uncheckedBlocks(): RootBlocks {
-    const { renames, removals } = this.#directory.file;
+    const { renames, removals, stateRemovals } = this.#directory.file;
     const { shown } = this.#naming;
     return {
       moves: [],
       formerNames: [],
       renames: renames.map((block) => this.#shownRename(block)),
       removals: removals.map((block) => ({ ...block, from: shown(block.from) })),
+      stateRemovals: stateRemovals.map((block) => ({ ...block, root: shown(block.root) })),
     };
   }
 

@@ -39,7 +39,8 @@ function splitRootsFile(text: string, file: string, directories: ReadonlySet<str
   const bytes = Buffer.from(text);
   const { value: body, source, diagnostics } = parseFile(bytes, file);
   if (body.kind !== "native" || hasErrors(diagnostics)) return undefined;
-  const { blocks, moves, renames, relocations, removals } = parseRootsFile(bytes, file, new DiagnosticList());
+  const parsed = parseRootsFile(bytes, file, new DiagnosticList());
+  const { blocks, moves, renames, relocations, removals, stateRemovals } = parsed;
   const naming =
     (...names: readonly string[]): Part["concerns"] =>
     (root) =>
@@ -52,7 +53,7 @@ function splitRootsFile(text: string, file: string, directories: ReadonlySet<str
     ...blocks.map(({ range, label }) => [range.start.byte, labelled(label)] as const),
     ...moves.map(({ range, from, to }) => [range.start.byte, naming(from.root, to.root)] as const),
     ...renames.map(({ range, to }) => [range.start.byte, naming(to)] as const),
-    ...relocations.map(({ range, root }) => [range.start.byte, naming(root)] as const),
+    ...[...relocations, ...stateRemovals].map(({ range, root }) => [range.start.byte, naming(root)] as const),
     ...removals.map(({ range, from }) => [range.start.byte, naming(from)] as const),
   ]);
   const part = ({ start }: SourceRange, { end }: SourceRange): Part => ({

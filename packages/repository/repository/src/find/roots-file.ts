@@ -8,7 +8,7 @@ import { functionTable } from "@landform/lang";
 import { functionAccess } from "@landform/project";
 import { disk, type FileReader } from "../file-reader.js";
 import { rootError } from "../root.js";
-import type { RootMove, RootRelocation, RootRemoval, RootRename } from "../root-move.js";
+import type { RootMove, RootRelocation, RootRemoval, RootRename, StateRemoval } from "../root-move.js";
 import { markedValue, textsOf } from "./literal-values.js";
 import { decodeMovedBlock } from "./moved-blocks.js";
 import { functionsRecordingGlobs } from "./record-globs.js";
@@ -29,6 +29,7 @@ export interface RootsFile {
   readonly renames: readonly RootRename[];
   readonly relocations: readonly RootRelocation[];
   readonly removals: readonly RootRemoval[];
+  readonly stateRemovals: readonly StateRemoval[];
   /** The absolute paths that functions outside `root` blocks have read. */
   readonly filesRead: ReadonlySet<string>;
   readonly sources: ReadonlyMap<string, Uint8Array>;
@@ -78,7 +79,7 @@ export function readRootsFile(directory: string, diags: DiagnosticSink, files: F
   const file = path.join(directory, rootsFileName);
   const bytes = readIfPresent(file, files, diags);
   if (bytes !== undefined) return parseRootsFile(bytes, file, diags);
-  const noBlocks = { blocks: [], moves: [], renames: [], relocations: [], removals: [] };
+  const noBlocks = { blocks: [], moves: [], renames: [], relocations: [], removals: [], stateRemovals: [] };
   return { exclude: [], locals: new Map(), ...noBlocks, filesRead: new Set(), sources: new Map() };
 }
 
@@ -95,7 +96,8 @@ export function parseRootsFile(bytes: Uint8Array, file: string, diags: Diagnosti
   const ofRoots = ofType("moved").filter((block) => namesWholeRoots(block, scope));
   const wholeMoves = ofRoots.flatMap((block) => decodeWholeMove(block, scope, diags));
   const renames = wholeMoves.filter((block) => "from" in block);
-  const removals = ofType("removed").flatMap((block) => decodeRemoval(block, scope, diags));
+  const removed = ofType("removed").flatMap((block) => decodeRemoval(block, scope, diags));
+  const removals = removed.filter((block) => "from" in block);
   checkDistinctRoots([...renames, ...removals], diags);
   return {
     ...(roots && { roots }),
@@ -108,6 +110,7 @@ export function parseRootsFile(bytes: Uint8Array, file: string, diags: Diagnosti
     renames,
     relocations: wholeMoves.filter((block) => "commit" in block),
     removals,
+    stateRemovals: removed.filter((block) => "commit" in block),
     filesRead,
     sources: new Map([[file, parsed.source]]),
   };

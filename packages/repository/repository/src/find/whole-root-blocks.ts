@@ -2,7 +2,7 @@ import path from "node:path";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Block, contentOf, type Scope } from "@landform/hcl";
 import { rootError } from "../root.js";
-import type { RootRelocation, RootRemoval, RootRename } from "../root-move.js";
+import type { RootRelocation, RootRemoval, RootRename, StateRemoval } from "../root-move.js";
 import { isTrue, textOf } from "./literal-values.js";
 import { rootName } from "./root-name.js";
 
@@ -18,6 +18,10 @@ export function namesWholeRoots({ body }: Block, scope: Scope): boolean {
   return ["from", "to"].every((name) => textOf(attributes.get(name), scope, ignored)?.includes(":") === false);
 }
 
+const commitHash = /^[\da-f]{7,64}$/;
+const invalidCommit = '"commit" must be the hash of a commit, with at least 7 digits.';
+
+const removedSchema = { attributes: [...required("from", "destroy").attributes, { name: "commit" }], blocks: [] };
 const movedSchema = { attributes: [...required("from", "to").attributes, { name: "commit" }], blocks: [] };
 
 /** Decode a `moved` block that renames a whole root. Returns nothing after errors. */
@@ -40,16 +44,32 @@ export function decodeWholeMove(
     return fail(
       '"from" and "to" name the same root. Write its old path in "from". If only its backend or workspace has changed, set "commit" to a commit that had the old one.',
     );
-  if (!/^[\da-f]{7,64}$/.test(commit)) return fail('"commit" must be the hash of a commit, with at least 7 digits.');
+  if (!commitHash.test(commit)) return fail(invalidCommit);
   return [{ root: from, commit, range }];
 }
 
 /** Decode a `removed` block. Empty after errors. */
-export function decodeRemoval(block: Block, scope: Scope, diags: DiagnosticSink): readonly RootRemoval[] {
-  const { attributes } = contentOf(block.body, required("from", "destroy"), diags);
+export function decodeRemoval(
+  { body, headerRange: range }: Block,
+  scope: Scope,
+  diags: DiagnosticSink,
+): readonly (RootRemoval | StateRemoval)[] {
+  const fail = (detail: string): readonly never[] => {
+    diags.add(rootError("Invalid removed block", detail, range));
+    return [];
+  };
+  const { attributes } = contentOf(body, removedSchema, diags);
   const from = decodeRoot(attributes.get("from"), scope, diags);
   const destroy = isTrue(attributes.get("destroy"), scope, diags);
-  return from === undefined ? [] : [{ from, destroy, range: block.headerRange }];
+  const commit = textOf(attributes.get("commit"), scope, diags);
+  if (from === undefined) return [];
+  if (commit === undefined) return [{ from, destroy, range }];
+  if (!commitHash.test(commit)) return fail(invalidCommit);
+  if (destroy)
+    return fail(
+      'A block with "commit" can only leave the earlier state as it is. Write destroy = false. To destroy its objects, check out that commit and run destroy there.',
+    );
+  return [{ root: from, commit, range }];
 }
 
 function decodeRoot(attribute: Attribute | undefined, scope: Scope, diags: DiagnosticSink): string | undefined {

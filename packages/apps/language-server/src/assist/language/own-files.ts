@@ -69,6 +69,7 @@ export function rootsSettings(): readonly Member[] {
     block("removed*", "Says what happens to the objects of a root that has been deleted.", [
       text("from", "The path that the root had.", required),
       flag("destroy", "Whether its objects are destroyed. Otherwise they stay as they are.", required),
+      text("commit", "For a root that still exists: leaves behind the state that it had in this commit."),
     ]),
   ];
 }
