@@ -249,7 +249,13 @@ export {
 } from "./test-runner/test-project.js";
 export { openLoader, timeLimitMs } from "./typescript-loader.js";
 export { unitFileIn } from "./unit-file.js";
-export { type AskVariable, isRootsFileLabel, rootsFileLabel, type VariableOption } from "./variable-option.js";
+export {
+  type AskVariable,
+  isRootsFileLabel,
+  missingOutputErrors,
+  rootsFileLabel,
+  type VariableOption,
+} from "./variable-option.js";
 export { appliedSummary } from "./views/applied-summary.js";
 export { causeSteps } from "./views/cause-steps.js";
 export { deferredBlocks, deferredLine, nextRoundLine } from "./views/deferred-note.js";

@@ -1,6 +1,7 @@
 import type { VariableConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import type { PlanMode } from "@landform/plan";
 
 /** One `-var` or `-var-file`. Later options override earlier ones. */
 export type VariableOption =
@@ -14,7 +15,19 @@ export type VariableOption =
       readonly places?: ReadonlyMap<string, SourceRange>;
       /** For generated content: the values that are sensitive where the user has written them, with their marks. */
       readonly secrets?: ReadonlyMap<string, Value>;
+      /** The variables whose outputs other roots lack, each with its error. They are unknown, unless an earlier source sets them. */
+      readonly missing?: ReadonlyMap<string, Diagnostic>;
     };
+
+/** The errors for the outputs that other roots lack. A destroy needs none of them, because those roots may be gone. */
+export function missingOutputErrors(
+  options: readonly VariableOption[],
+  { deployment }: { readonly deployment?: { readonly destroys: boolean } | undefined },
+  mode?: PlanMode,
+): readonly Diagnostic[] {
+  if (mode === "destroy" || deployment?.destroys) return [];
+  return options.flatMap((option) => (option.kind === "file" ? [...(option.missing?.values() ?? [])] : []));
+}
 
 /** The values that `options` give as secrets, with their marks, by the names of their variables. */
 export function sensitiveInputsOf(options: readonly VariableOption[] = []): ReadonlyMap<string, Value> {

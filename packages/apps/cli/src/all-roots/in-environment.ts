@@ -11,7 +11,7 @@ import {
   variablesAddedByCommand,
 } from "@landform/multi-root";
 import { projectOpenerForWatch } from "@landform/multi-root/watch";
-import { openProject, type PlanToReview } from "@landform/project";
+import { missingOutputErrors, openProject, type PlanToReview } from "@landform/project";
 import { takeSwitch } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { hasTrait } from "../command-traits.js";
@@ -45,12 +45,14 @@ export async function runInEnvironment(
         program: context.program,
         launchDirectory: context.originalDirectory,
         project: () => ({ providers: shared.providers ?? [], log: context.log }),
-        mayBeMissing: name === "destroy" || environment.deployment?.destroys === true,
       })
     : {};
   if (report(context, diagnostics)) return 1;
   const isEnding = environment.deployment?.destroys === true && /^(?:plan|apply)$/.test(name);
   const destroys = isEnding || name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
+  // `apply` checks the outputs itself, because its mode may be that of a saved plan.
+  const missing = missingOutputErrors(inputs?.variables ?? [], environment, destroys ? "destroy" : "normal");
+  if (name !== "apply" && report(context, missing)) return 1;
   if (destroys) report({ ...context, printsDocument: true }, await survivingDependentWarnings(environment));
   const inner: CommandContext = {
     ...context,

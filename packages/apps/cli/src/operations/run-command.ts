@@ -7,6 +7,7 @@ import {
   generationProblem,
   guardPendingMoves,
   ignoredTofuFiles,
+  missingOutputErrors,
   nextRoundLine,
   type PausedRun,
   type PlanRequest,
@@ -60,6 +61,7 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
   const { mode = "normal" } = args.options;
   const signal = job.interrupts.graceful;
   const context = withProviderPrompts(withVariablePrompts(job.context, args.flags.input, signal), signal);
+  if (report(context, missingOutputErrors(args.variables, context.forProjects, mode))) return 1;
   if (goal === "plan") warnOfDevOverrides(context);
   const { value: project, diagnostics } = await openForOperation({ ...context, variables: args.variables });
   // Show the configuration's warnings together with the error, since there will be no plan for them to follow.

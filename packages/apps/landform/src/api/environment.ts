@@ -36,13 +36,7 @@ export async function inputsOf(call: Call, settings: Settings): Promise<Environm
   const { environmentInputs } = await import("@landform/multi-root");
   const { providers = [] } = project;
   const dialect = typeof options.dialect === "string" ? options.dialect : undefined;
-  return call.take(
-    await environmentInputs(environment, {
-      dialect,
-      project: () => ({ providers }),
-      mayBeMissing: environment.deployment?.destroys === true,
-    }),
-  );
+  return call.take(await environmentInputs(environment, { dialect, project: () => ({ providers }) }));
 }
 
 export async function checkBackend(call: Call, { environment, project }: Settings): Promise<void> {

@@ -85,9 +85,10 @@ export interface LoadedProject {
 export async function withProject<T>(
   runner: Runner,
   call: Call,
-  options: EvaluateOptions,
+  options: EvaluateOptions & Pick<PlanSettings, "mode">,
   use: (loaded: LoadedProject, isReady: (state: State) => boolean) => Promise<T | undefined>,
 ): Promise<T> {
+  runner.checkInputs(call, options.mode);
   const given = runner.variables(call, options);
   const project = await runner.load(call, given);
   await checkVariableFiles(call, runner.settings, project, given);
@@ -244,6 +245,7 @@ export async function applyEarlierPlan(
 ): Promise<ApplyOutcome> {
   await checkSavedPlan(call, runner.settings, content);
   const { project, plan } = content;
+  runner.checkInputs(call, plan.mode);
   const { directory, backend } = runner.settings.project;
   if (project.directory !== directory || ownBackend(project) !== backend)
     call.fail("Plan is for another project", "Apply the plan with the project that created or loaded it.");

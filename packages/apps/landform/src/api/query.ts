@@ -34,6 +34,7 @@ export interface FoundObject {
 }
 
 export async function query(runner: Runner, call: Call, options: QuerySettings): Promise<QueryOutcome> {
+  runner.checkInputs(call);
   const given = runner.variables(call, options);
   // As on the command line, initializing does not read the query files.
   const initialized = await runner.load(call, given);

@@ -22,6 +22,7 @@ export interface TestRunOutcome {
 }
 
 export async function runTests(runner: Runner, call: Call, options: TestSettings): Promise<readonly TestRunOutcome[]> {
+  runner.checkInputs(call);
   const variables = runner.variables(call, options);
   let project = await runner.load(call, variables);
   let loaded = await loadTests(project, options.testDirectory);

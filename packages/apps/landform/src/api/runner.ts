@@ -6,11 +6,13 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { providerRequirements } from "@landform/installer";
 import { versionLine } from "@landform/json-output";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
+import type { PlanMode } from "@landform/plan";
 import {
   editProblems,
   initProject,
   lacksEmbeddedLocks,
   mayReceiveSecrets,
+  missingOutputErrors,
   needsInit,
   openProject,
   type Project,
@@ -144,6 +146,11 @@ export class Runner {
   /** Read the outputs that the environment takes from other roots, which may have been applied since the last operation. */
   async #readOtherRoots(call: Call): Promise<void> {
     this.#inputs = await inputsOf(call, this.settings);
+  }
+
+  /** Fail if other roots lack outputs that an evaluation in `mode` needs. */
+  checkInputs(call: Call, mode?: PlanMode): void {
+    call.check(missingOutputErrors(this.#inputs?.variables ?? [], this.settings.project, mode));
   }
 
   givenVariables(call: Call, { variables, variableFiles = [] }: EvaluateOptions): readonly VariableOption[] {

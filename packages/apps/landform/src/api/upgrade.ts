@@ -28,6 +28,7 @@ export async function upgradeProject(
   if (runner.settings.memory)
     call.fail("Cannot upgrade files in memory", 'An upgrade needs a project on disk. Open it with "directory" alone.');
   const { upgradeRootForModule, tryUpgrade } = await import("@landform/edits/upgrade");
+  runner.checkInputs(call);
   const root = upgradeRootForModule(runner.projectOptions(runner.variables(call, options)), call.secrets);
   const tried = await tryUpgrade(root, { names, since, write, parallelism, signal: call.signal });
   call.sources = {

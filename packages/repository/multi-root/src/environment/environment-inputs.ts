@@ -2,9 +2,8 @@ import { type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import { formatValue } from "@landform/hcl";
 import type { ProjectOptions, VariableOption } from "@landform/project";
-import { rootError } from "@landform/repository/roots";
 import { readOutputs } from "../link/load-root.js";
-import { missingOutputAdvice, missingWorkspaceNote, secretNames } from "../link/upstream.js";
+import { missingOutputError, secretNames } from "../link/upstream.js";
 import type { StoredOutputs } from "../loaded-root.js";
 import { openProjectForState } from "../moves/read-state.js";
 import { openRootsNamed } from "../open-roots.js";
@@ -14,21 +13,16 @@ import { optionsMaskingLinkedSecrets } from "../secrets/other-states.js";
 import type { SelectedEnvironment } from "./open-environment.js";
 
 export interface EnvironmentInputs {
-  /** The values of the `input` blocks, which override all other variable values. */
+  /** The values of the `input` blocks, which override all other variable values. Check them with `missingOutputErrors`. */
   readonly variables: readonly VariableOption[];
   /** The project options that mask the inputs which are secrets of other roots. */
   readonly project: Pick<ProjectOptions, "otherStates" | "stateReads" | "secretVariables">;
 }
 
-interface InputOptions extends Pick<RootsOptions, "dialect" | "program" | "launchDirectory" | "project"> {
-  /** Whether a missing output is allowed. It is for a destroy, since the other root may already be gone. */
-  readonly mayBeMissing: boolean;
-}
-
 /** The values of an environment's `input` blocks, from the stored outputs of the other roots. */
 export async function environmentInputs(
   { name, roots, root, commonEnv }: SelectedEnvironment,
-  { mayBeMissing, ...given }: InputOptions,
+  given: Pick<RootsOptions, "dialect" | "program" | "launchDirectory" | "project">,
 ): Promise<WithDiagnostics<EnvironmentInputs>> {
   if (root.settings.inputs.length === 0) return { value: { variables: [], project: {} }, diagnostics: [] };
   const diags = new DiagnosticList();
@@ -44,12 +38,13 @@ export async function environmentInputs(
   const read = new Map<string, StoredOutputs | undefined>();
   const values = new Map<string, Value>();
   const links: RootLink[] = [];
-  for (const { variable, root: source, output } of opened.value.roots.get(name)?.settings.inputs ?? []) {
+  const missing = new Map<string, Diagnostic>();
+  for (const input of opened.value.roots.get(name)?.settings.inputs ?? []) {
+    const { variable, root: source, output } = input;
     if (!read.has(source)) read.set(source, await storedOutputs(source, options, diags));
     const { value: outputs, missingWorkspace } = read.get(source) ?? {};
     const value = outputs?.get(output)?.value;
-    const detail = `var.${variable} of ${name} needs the output "${output}" of ${source}, whose state does not have it. ${missingOutputAdvice(root.settings, source)}${missingWorkspaceNote(missingWorkspace)}`;
-    if (outputs !== undefined && value === undefined && !mayBeMissing) diags.add(rootError("Missing output", detail));
+    if (value === undefined) missing.set(variable, missingOutputError(root, input, { missingWorkspace }));
     if (outputs === undefined || value === undefined) continue;
     values.set(variable, withoutMarksDeep(value).value);
     links.push({ kind: "variable", variable, root: source, output, secretOutputs: secretNames(outputs) });
@@ -58,7 +53,7 @@ export async function environmentInputs(
     link.kind === "variable" && link.secretOutputs?.includes(link.output) ? link.variable : [],
   );
   const text = [...values].map(([variable, value]) => `${variable} = ${formatValue(value)}\n`).join("");
-  const file = { kind: "file", path: "<outputs of other roots>", content: Buffer.from(text) } as const;
+  const file = { kind: "file", path: "<outputs of other roots>", content: Buffer.from(text), missing } as const;
   const project = { ...optionsMaskingLinkedSecrets(links), secretVariables: new Set(secrets) };
   return { value: { variables: [file], project }, diagnostics: diags.items };
 }

@@ -1,5 +1,5 @@
 import { dynamicNull, dynamicUnknown, typeToJson, type Value } from "@landform/cty";
-import { type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { shellWord } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { isApplyable } from "@landform/plan";
@@ -116,17 +116,28 @@ export function inputsWithDependencyOutputs(
     if (isPlanned(root)) absent = planned ? nullOfEncodedType(planned.type) : dynamicNull;
     else if (mayBeMissing) absent = dynamicUnknown;
     const value = upstreams.get(root)?.outputs.get(output)?.value ?? absent;
-    const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it.`;
-    const advice = missingOutputAdvice(settings, root, ", or add -with-dependencies");
-    const note = missingWorkspaceNote(upstreams.get(root)?.missingWorkspace);
-    if (value === undefined) diags.add(rootError("Missing output", `${detail} ${advice}${note}`));
+    const upstream = { ...upstreams.get(root), alternative: ", or add -with-dependencies" };
+    if (value === undefined) diags.add(missingOutputError({ name, settings }, { variable, root, output }, upstream));
     else values.set(variable, { value, source: "caller" });
   }
   return values;
 }
 
+/** The error for an `input` block whose output is not stored. `alternative` is a further way out. */
+export function missingOutputError(
+  { name, settings }: Pick<LinkedRoot, "name" | "settings">,
+  { variable, root, output }: Record<"variable" | "root" | "output", string>,
+  {
+    missingWorkspace,
+    alternative = "",
+  }: { readonly missingWorkspace?: string | undefined; readonly alternative?: string },
+): Diagnostic {
+  const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it. ${missingOutputAdvice(settings, root, alternative)}`;
+  return rootError("Missing output", detail + missingWorkspaceNote(missingWorkspace));
+}
+
 /** A stage runs a branch's code, so its advice must not lead to an apply of a declared environment, as `alternative` may. */
-export function missingOutputAdvice({ isStage, instance }: RootSettings, source: string, alternative = ""): string {
+function missingOutputAdvice({ isStage, instance }: RootSettings, source: string, alternative: string): string {
   if (!isStage) return `Apply ${source} first${alternative}.`;
   if (source.endsWith(`@${instance}`)) return `Apply ${source} first.`;
   return `${source} is shared, so do not deploy this branch there. Merge the change that adds the output, and wait until it is deployed. Or give each stage its own copy of that root, with on_demand in ${rootsFileName}.`;

@@ -2,12 +2,14 @@ import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { isAutoVariablesFile, isStackDirectory, parseVariablesFile, type RawInput } from "@landform/config";
+import { dynamicUnknown } from "@landform/cty";
 import {
   codeOf,
   DiagnosticList,
   type DiagnosticSink,
   fileProblem,
   limits,
+  nowhere,
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -83,6 +85,9 @@ function addFile(
       given.set(name, { ...input, expression: { kind: "literal", value, range } });
     }
   }
+  const unknown = { kind: "literal", value: dynamicUnknown, range: nowhere } as const;
+  for (const name of file.missing?.keys() ?? [])
+    if (!given.has(name)) given.set(name, { kind: "expression", expression: unknown, source: "file" });
 }
 
 function markAsFallbacks(given: Map<string, RawInput>): void {

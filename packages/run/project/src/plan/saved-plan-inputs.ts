@@ -6,7 +6,7 @@ import type { InputValues } from "@landform/engine";
 import { describeValue } from "@landform/hcl";
 import { collectInputs } from "../inputs/collect-inputs.js";
 import type { Project } from "../project.js";
-import type { VariableOption } from "../variable-option.js";
+import { missingOutputErrors, type VariableOption } from "../variable-option.js";
 import type { ProjectPlan } from "./plan-metadata.js";
 
 /**
@@ -24,7 +24,7 @@ export async function readSavedPlanInputs(
   const diags = new DiagnosticList();
   const collected = await collectInputs({ directory: project.directory, env: project.env, options, sources });
   const { value: explicit } = await collectInputs({ directory: "", env: {}, options: checked, sources: new Map() });
-  diags.addAll(collected.diagnostics);
+  diags.addAll([...collected.diagnostics, ...missingOutputErrors(options, project, plan.mode)]);
   const declared = project.root.module.variables;
   // The plan's values override those in automatically loaded files without comment.
   const given = [...parseInputs(collected.value, withoutRequired(declared), diags)].filter(
@@ -35,7 +35,7 @@ export async function readSavedPlanInputs(
   return { value, diagnostics: [...diags.items, ...diagnostics], sources, plan: completed };
 }
 
-/** The apply checks that each change still fits the plan with these values. */
+/** The apply checks that each change still fits the plan with these values. A destroy needs none of them. */
 function withLateVariables(plan: ProjectPlan, given: InputValues, diags: DiagnosticSink): ProjectPlan {
   const unknown = [...plan.variables].filter(([, value]) => !isWhollyKnown(value));
   if (unknown.length === 0) return plan;
@@ -43,8 +43,9 @@ function withLateVariables(plan: ProjectPlan, given: InputValues, diags: Diagnos
   for (const [name] of unknown) {
     const input = given.get(name);
     const detail = `var.${name} comes from another root, and was not known when the plan was made. Give it with -var, or apply the plans of both roots with -all.`;
-    if (input === undefined) diags.add({ severity: "error", summary: "No value for required variable", detail });
-    else variables.set(name, input.value);
+    if (input !== undefined) variables.set(name, input.value);
+    else if (plan.mode !== "destroy")
+      diags.add({ severity: "error", summary: "No value for required variable", detail });
   }
   return { ...plan, variables, hadUnknownVariables: true };
 }
