@@ -181,7 +181,7 @@ export {
   type Verdict,
 } from "./run/review-plan.js";
 export { runImport } from "./run/run-import.js";
-export { type RoundHooks, runInRounds } from "./run/run-in-rounds.js";
+export { endStage, type RoundHooks, runInRounds } from "./run/run-in-rounds.js";
 export { runPlan } from "./run/run-plan.js";
 export { runQuery } from "./run/run-query.js";
 export { addressesLeftToReplace, remainderOf, runRounds } from "./run/run-rounds.js";

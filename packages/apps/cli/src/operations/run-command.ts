@@ -2,7 +2,7 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Timings } from "@landform/engine";
 import {
   type AppliedRun,
-  deleteEmptyState,
+  endStage,
   findRemoteWorkspace,
   generationProblem,
   guardPendingMoves,
@@ -85,7 +85,8 @@ export async function runWithNewPlan(job: NewPlanJob): Promise<number> {
     report(context, workspace?.runsRemotely ? [...problems, ...findings] : problems, { sources: project.lookup });
     if (workspace?.runsRemotely) {
       const code = await (await import("../remote/remote-run.js")).runOnServer(job, project, workspace);
-      return mode === "destroy" && code === 0 ? finishDestroy(job, project, code) : code;
+      const ended = { ...requestOf(job), project, options: args.options };
+      return code === 0 && report(context, await endStage(ended)) ? 1 : code;
     }
   }
   const policies = await loadPolicies(context, job.policyPaths);
@@ -104,19 +105,11 @@ export async function runJob(
   loaded: Pick<PlanRequest, "project" | "policies" | "options" | "variables" | "earlierPlan">,
   warnings: readonly Diagnostic[],
 ): Promise<number> {
-  const { context, args, interrupts, goal, planPath, generateConfigPath } = job;
+  const { context, args, interrupts } = job;
   const guard = pendingMovesCheck(context, loaded.project, interrupts.graceful);
   const request: PlanRequest = {
     ...loaded,
-    goal,
-    planPath,
-    isOnlyShown: goal === "plan" && planPath === undefined,
-    generateConfigPath,
-    isStage: context.environment?.root.settings.isStage,
-    originalDirectory: context.originalDirectory,
-    state: stateAccess(context, args.flags),
-    signal: interrupts.graceful,
-    abandon: interrupts.forced,
+    ...requestOf(job),
     checkMoves: loaded.earlierPlan ? guard : withRenameWarning(guard, context, loaded.project, interrupts.graceful),
   };
   const beforeUnaskedApply = args.flags.state ? undefined : (project: Project) => showStateOwner(context, project);
@@ -138,19 +131,22 @@ export async function runJob(
   );
   flush();
   for (const timings of measured) await showTimings(context, timings);
-  if (kind === "failed") code = 1;
-  return (loaded.earlierPlan ?? loaded.options).mode === "destroy" ? finishDestroy(job, loaded.project, code) : code;
+  return kind === "failed" ? 1 : code;
 }
 
-/** Delete a stage's state if it is empty, also after a failure, which may have created it. Returns the exit code. */
-async function finishDestroy(
-  { context, args, goal, interrupts }: RunJob,
-  project: Project,
-  code: number,
-): Promise<number> {
-  if (goal !== "apply" || !context.environment?.root.settings.isStage || interrupts.graceful.aborted) return code;
-  const problems = await deleteEmptyState(project, stateAccess(context, args.flags));
-  return code === 0 && report(context, problems) ? 1 : code;
+/** The part of a request that does not depend on what is loaded. */
+function requestOf({ context, args, interrupts, goal, planPath, generateConfigPath }: RunJob) {
+  return {
+    goal,
+    planPath,
+    isOnlyShown: goal === "plan" && planPath === undefined,
+    generateConfigPath,
+    isStage: context.environment?.root.settings.isStage,
+    originalDirectory: context.originalDirectory,
+    state: stateAccess(context, args.flags),
+    signal: interrupts.graceful,
+    abandon: interrupts.forced,
+  };
 }
 
 export function pendingMovesCheck(

@@ -178,6 +178,7 @@ async function run(
   const request: PlanRequest = {
     ...start,
     options: declaredOptions(options),
+    isStage: runner.settings.environment?.root.settings.isStage,
     policies: { ...policies, reviewers: policies.reviewers.map(guard) },
     state: runner.stateAccess(call),
     secrets: call.secrets,

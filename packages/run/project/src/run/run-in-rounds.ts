@@ -1,5 +1,6 @@
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { noProgressErrors } from "@landform/engine";
+import { deleteEmptyState } from "../operations/workspaces.js";
 import { type AppliedCounts, addCounts } from "./apply-counts.js";
 import type { AppliedRun, PlanRequest, RunHooks, RunResult } from "./plan-request.js";
 import { runPlan } from "./run-plan.js";
@@ -14,7 +15,24 @@ export interface RoundHooks extends RunHooks {
  * Call `runPlan` for one root until nothing is deferred, if the root uses rounds. Each round has its own lock, plan,
  * policies and approval. An earlier plan is applied alone. The result is that of the last round, with the counts of all.
  */
-export async function runInRounds(first: PlanRequest, hooks: RoundHooks): Promise<RunResult> {
+export async function runInRounds(request: PlanRequest, hooks: RoundHooks): Promise<RunResult> {
+  const result = await runEachRound(request, hooks);
+  const problems = await endStage(request);
+  // A run that has failed has reported its own errors.
+  if (result.kind !== "applied" || problems.length === 0) return result;
+  hooks.report(problems, "unlock");
+  return hasErrors(problems) ? { ...result, kind: "failed" } : result;
+}
+
+/** After the destroy of a stage, delete its state if that is empty. Even a run that has failed may have created it. */
+export async function endStage(
+  run: Pick<PlanRequest, "goal" | "isStage" | "project" | "earlierPlan" | "options" | "state" | "signal">,
+): Promise<readonly Diagnostic[]> {
+  const isDestroy = run.goal === "apply" && (run.earlierPlan ?? run.options).mode === "destroy";
+  return isDestroy && run.isStage && !run.signal.aborted ? deleteEmptyState(run.project, run.state) : [];
+}
+
+async function runEachRound(first: PlanRequest, hooks: RoundHooks): Promise<RunResult> {
   if (first.goal !== "apply" || first.earlierPlan !== undefined) return runPlan(first, hooks);
   const report = withoutRepeatedPlanWarnings(hooks.report);
   let last: RunResult = { kind: "failed" };
