@@ -48,12 +48,13 @@ export async function runInEnvironment(
       })
     : {};
   if (report(context, diagnostics)) return 1;
-  const isEnding = environment.deployment?.destroys === true && /^(?:plan|apply)$/.test(name);
-  const destroys = isEnding || name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
+  const destroys = name === "destroy" || takeSwitch(context.typedArguments ?? [], "destroy").value === true;
+  const mode = destroys ? "destroy" : "normal";
   // `apply` checks the outputs itself, because its mode may be that of a saved plan.
-  const missing = missingOutputErrors(inputs?.variables ?? [], environment, destroys ? "destroy" : "normal");
+  const missing = missingOutputErrors(inputs?.variables ?? [], environment, mode);
   if (name !== "apply" && report(context, missing)) return 1;
-  if (destroys) report({ ...context, printsDocument: true }, await survivingDependentWarnings(environment));
+  if (destroys || name === "plan" || name === "apply")
+    report({ ...context, printsDocument: true }, await survivingDependentWarnings(environment, mode));
   const inner: CommandContext = {
     ...context,
     variables: environment.variables,

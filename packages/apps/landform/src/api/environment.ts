@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
+import type { PlanMode } from "@landform/plan";
 import type { FindStage, PlanToReview, Project, VariableOption } from "@landform/project";
 import { ancestorsOf, type ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
@@ -57,6 +58,11 @@ export async function checkVariableFiles(
   // A backend that the caller supplies has none of the declared states.
   if (shared.backend || !variables.some(({ kind }) => kind === "file") || !isBelowRootsFile(project.directory)) return;
   call.check(await (await import("@landform/multi-root")).variableFileErrors(project, variables, shared));
+}
+
+export async function warnOfDependents(call: Call, { environment }: Settings, mode?: PlanMode): Promise<void> {
+  if (environment)
+    call.record(await (await import("@landform/multi-root")).survivingDependentWarnings(environment, mode));
 }
 
 export async function checkSavedPlan(

@@ -51,7 +51,7 @@ import {
 } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Call } from "./call.js";
-import { checkSavedPlan, checkVariableFiles } from "./environment.js";
+import { checkSavedPlan, checkVariableFiles, warnOfDependents } from "./environment.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
 import { maskedResultLines } from "./json-lines.js";
@@ -145,12 +145,18 @@ export async function planAndApply(
   return outcomeOf(call, (await runFromStart(runner, call, "apply", options)).result);
 }
 
-function runFromStart(runner: Runner, call: Call, goal: PlanRequest["goal"], options: PlanSettings & ApplySettings) {
+async function runFromStart(
+  runner: Runner,
+  call: Call,
+  goal: PlanRequest["goal"],
+  options: PlanSettings & ApplySettings,
+) {
   // The engine's errors would not say which address is wrong.
   const addresses = optionDeclarations.flatMap(({ name, type }): unknown =>
     type === "addresses" ? options[name] : [],
   );
   for (const address of addresses) if (typeof address === "string") parsed(call, parsePattern, address);
+  await warnOfDependents(call, runner.settings, options.mode);
   return withProject(runner, call, options, async (loaded, acceptsState) => {
     call.check(addressProblems(options, loaded.project.dialect));
     const showPlan: RunHooks["showPlan"] = async (planned, findings) => {
