@@ -64,7 +64,7 @@ export interface CommandContext extends ViewContext {
 
 type MultiRootChecks = Pick<
   typeof import("@landform/multi-root"),
-  "abandonedStateWarnings" | "checkPendingMovesOfRoot" | "findStage" | "ownerOfState" | "variableFileErrors"
+  "findStage" | "moveChecks" | "ownerOfState" | "variableFileErrors"
 >;
 
 export interface DialectChooser {

@@ -35,8 +35,8 @@ export {
 export { survivingDependentWarnings } from "./environment/surviving-dependents.js";
 export { findStage, stageOfWorkspace } from "./find/find-stage.js";
 export type { Outputs } from "./loaded-root.js";
-export { checkPendingMovesOfRoot } from "./moves/guard-one-root.js";
 export { migrateState } from "./moves/migrate-state.js";
+export { moveChecks } from "./moves/move-checks.js";
 export {
   findMovesInsideRoots,
   type MovesInModule,
@@ -45,7 +45,6 @@ export {
 } from "./moves/moves-inside-roots.js";
 export { type ProposedMoves, proposeMoves } from "./moves/propose-moves.js";
 export { openProjectForState } from "./moves/read-state.js";
-export { abandonedStateWarnings } from "./moves/renamed-alone.js";
 export { rootsMovesText, writeRootsMoves } from "./moves/write-moves.js";
 export { declaredLocations, filesReadBy, unitPreparerForWatch } from "./on-demand.js";
 export { openRoots } from "./open-roots.js";

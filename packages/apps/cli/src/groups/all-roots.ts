@@ -3,10 +3,9 @@
 import type { Command } from "../command.js";
 
 export {
-  abandonedStateWarnings,
-  checkPendingMovesOfRoot,
   declaredEnvironmentsIn,
   findStage,
+  moveChecks,
   openEnvironment,
   ownerOfState,
   stageOfWorkspace,

@@ -5,7 +5,7 @@ import {
   endStage,
   findRemoteWorkspace,
   generationProblem,
-  guardPendingMoves,
+  guardMoves,
   ignoredTofuFiles,
   missingOutputErrors,
   nextRoundLine,
@@ -29,7 +29,6 @@ import { report } from "../views/report.js";
 import { showRoundLine } from "../views/round-line.js";
 import { showTimings } from "../views/show-timings.js";
 import { loadPolicies } from "./load-policies.js";
-import { withRenameWarning } from "./renamed-root-check.js";
 import { type PlanView, runHooks } from "./run-hooks.js";
 
 /** A command that calls `runPlan`: `plan`, `apply`, `destroy`, `refresh` or `why`. */
@@ -106,11 +105,10 @@ export async function runJob(
   warnings: readonly Diagnostic[],
 ): Promise<number> {
   const { context, args, interrupts } = job;
-  const guard = pendingMovesCheck(context, loaded.project, interrupts.graceful);
   const request: PlanRequest = {
     ...loaded,
     ...requestOf(job),
-    checkMoves: loaded.earlierPlan ? guard : withRenameWarning(guard, context, loaded.project, interrupts.graceful),
+    checkMoves: movesCheck(context, loaded.project, { signal: interrupts.graceful, findsRenames: !loaded.earlierPlan }),
   };
   const beforeUnaskedApply = args.flags.state ? undefined : (project: Project) => showStateOwner(context, project);
   const { hooks, flush } = runHooks({ ...job, beforeUnaskedApply }, request, warnings);
@@ -149,17 +147,18 @@ function requestOf({ context, args, interrupts, goal, planPath, generateConfigPa
   };
 }
 
-export function pendingMovesCheck(
+export function movesCheck(
   context: CommandContext,
   project: Project,
-  signal: AbortSignal,
+  { signal, findsRenames }: { readonly signal: AbortSignal; readonly findsRenames: boolean },
 ): PlanRequest["checkMoves"] {
-  return guardPendingMoves(context.unitDirectory ?? project.directory, async (place) => {
-    const { checkPendingMovesOfRoot } = await context.loadMultiRootChecks();
+  return guardMoves(context.unitDirectory ?? project.directory, { findsRenames }, async () => {
     const { providers = [], log = context.log } = await projectOptions(context);
-    return checkPendingMovesOfRoot(
-      { ...place, project, signal },
-      { dialect: context.dialectChooser.asked, program: context.program, project: () => ({ providers, log }) },
-    );
+    const options = {
+      dialect: context.dialectChooser.asked,
+      program: context.program,
+      project: () => ({ providers, log }),
+    };
+    return (await context.loadMultiRootChecks()).moveChecks(project, options, signal);
   });
 }

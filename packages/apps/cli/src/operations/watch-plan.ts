@@ -18,7 +18,7 @@ import { showExplanations } from "../views/present-plan.js";
 import { report } from "../views/report.js";
 import { ageText, changedFilesText, showWatchHeading } from "../views/watch-status.js";
 import { withOperationStatus } from "../views/with-status.js";
-import { pendingMovesCheck } from "./run-command.js";
+import { movesCheck } from "./run-command.js";
 import { refusesWatch, untilInterrupted } from "./watch-command.js";
 
 export interface WatchJob {
@@ -70,7 +70,7 @@ async function completeRequest(
   signal: AbortSignal,
 ): Promise<Pick<PlanRequest, "project" | "originalDirectory" | "checkMoves">> {
   const project = await followingSecrets(loaded);
-  const checkMoves = pendingMovesCheck(context, project, signal);
+  const checkMoves = movesCheck(context, project, { signal, findsRenames: false });
   const originalDirectory = context.unitRounds ? project.directory : context.originalDirectory;
   return { project, originalDirectory, checkMoves };
 }

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
 import type { PlanMode } from "@landform/plan";
-import type { FindStage, PlanToReview, Project, VariableOption } from "@landform/project";
+import { type FindStage, guardMoves, type PlanRequest, type PlanToReview, type Project, type VariableOption } from "@landform/project";
 import { ancestorsOf, type ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { OpenOptions } from "./options.js";
@@ -32,12 +32,14 @@ export async function environmentOf(
 
 /** The values of the environment's `input` blocks, as the other roots' states have them now. */
 export async function inputsOf(call: Call, settings: Settings): Promise<EnvironmentInputs | undefined> {
-  const { environment, project, options } = settings;
+  const { environment } = settings;
   if (environment === undefined || environment.root.settings.inputs.length === 0) return undefined;
   const { environmentInputs } = await import("@landform/multi-root");
-  const { providers = [] } = project;
-  const dialect = typeof options.dialect === "string" ? options.dialect : undefined;
-  return call.take(await environmentInputs(environment, { dialect, project: () => ({ providers }) }));
+  return call.take(await environmentInputs(environment, optionsForOtherRoots(settings)));
+}
+
+function optionsForOtherRoots({ project: { providers = [] }, options: { dialect } }: Settings) {
+  return { dialect: typeof dialect === "string" ? dialect : undefined, project: () => ({ providers }) };
 }
 
 export async function checkBackend(call: Call, { environment, project }: Settings): Promise<void> {
@@ -63,6 +65,18 @@ export async function checkVariableFiles(
 export async function warnOfDependents(call: Call, { environment }: Settings, mode?: PlanMode): Promise<void> {
   if (environment)
     call.record(await (await import("@landform/multi-root")).survivingDependentWarnings(environment, mode));
+}
+
+export function movesCheck(
+  call: Call,
+  settings: Settings,
+  { project, earlierPlan }: Pick<PlanRequest, "project" | "earlierPlan">,
+): PlanRequest["checkMoves"] {
+  // A backend that the caller supplies has no state of an earlier commit's root.
+  const findsRenames = earlierPlan === undefined && settings.project.backend === undefined;
+  return guardMoves(project.directory, { findsRenames }, async () =>
+    (await import("@landform/multi-root")).moveChecks(project, optionsForOtherRoots(settings), call.signal),
+  );
 }
 
 export async function checkSavedPlan(

@@ -14,7 +14,6 @@ import {
   deferredBlocks,
   deferredLine,
   findUnreadSecrets,
-  guardPendingMoves,
   ignoredEnvironment,
   lacksProviders,
   nextRoundLine,
@@ -51,7 +50,7 @@ import {
 } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Call } from "./call.js";
-import { checkSavedPlan, checkVariableFiles, warnOfDependents } from "./environment.js";
+import { checkSavedPlan, checkVariableFiles, movesCheck, warnOfDependents } from "./environment.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
 import { maskedResultLines } from "./json-lines.js";
@@ -190,14 +189,7 @@ async function run(
     secrets: call.secrets,
     signal: call.signal,
     drain: options.drain,
-    checkMoves: guardPendingMoves(start.project.directory, async (place) => {
-      const { providers = [] } = runner.settings.project;
-      const { checkPendingMovesOfRoot } = await import("@landform/multi-root");
-      return checkPendingMovesOfRoot(
-        { ...place, project: start.project, signal: call.signal },
-        { project: () => ({ providers }) },
-      );
-    }),
+    checkMoves: movesCheck(call, runner.settings, start),
   };
   const reviewers = ownReviewers(runner, call, options).map(guard);
   const allHooks: RoundHooks = {
