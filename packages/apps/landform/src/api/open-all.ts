@@ -14,13 +14,14 @@ import {
   actOnLocksOfRoots,
   applyRoots,
   defaultRootParallelism,
+  deleteStageStates,
   encodeRootsPlan,
   includeRemovedRoots,
   initUsableRoots,
   lockModules,
   type Outputs,
-  openRoots,
   openRootsPlan,
+  openRootsWithStages,
   outputsOfRoots,
   planRoots,
   type RootPlan,
@@ -31,6 +32,7 @@ import {
   type RootsRun,
   rootError,
   rootNamesInWorkingDirectory,
+  rootsInPlanFile,
   selectNames,
   selectRoots,
   validateRoots,
@@ -105,7 +107,7 @@ export class LandformRoots {
   /** Throws for errors, and returns the warnings. */
   validate(options: SelectSettings = {}): Promise<readonly Diagnostic[]> {
     return this.#call(options, selectKeys, async (call, run) => {
-      await validateRoots(await this.#setFor(call, "validate"), options, run);
+      await validateRoots(await this.#setFor(call, run, "validate", options.roots), options, run);
       return call.warnings;
     });
   }
@@ -113,8 +115,9 @@ export class LandformRoots {
   /** The roots that each selected root depends on, in dependency order. */
   graph(options: SelectSettings = {}): Promise<Readonly<Record<string, readonly string[]>>> {
     return this.#call(options, selectKeys, async (call, run) => {
+      const set = await this.#setFor(call, run, "graph", options.roots);
       const { selected, roots } = call.take({
-        value: await selectRoots(this.#set, { ...options, withExcluded: true }, run, "graph"),
+        value: await selectRoots(set, { ...options, withExcluded: true }, run, "graph"),
         diagnostics: [],
       });
       return Object.fromEntries(selected.map((name) => [name, roots.get(name)?.dependsOn ?? []]));
@@ -124,7 +127,7 @@ export class LandformRoots {
   /** The stored outputs of each selected root. */
   outputs(options: SelectSettings = {}): Promise<RootsOutcome["outputs"]> {
     return this.#call(options, selectKeys, async (call, run) => {
-      const outputs = await outputsOfRoots(await this.#setFor(call, "output"), options, run, {
+      const outputs = await outputsOfRoots(await this.#setFor(call, run, "output", options.roots), options, run, {
         findsCopies: true,
         trustsRecord: true,
       });
@@ -154,7 +157,8 @@ export class LandformRoots {
     return this.#call(options, selectKeys, async (call, run) => {
       checkLockAction(call, action);
       if (action.kind !== "read") checkMayWrite(call, projectEnvironment(this.#options), `${action.kind} a state`);
-      const locks = await actOnLocksOfRoots(await this.#setFor(call, "state"), options, action, run);
+      const set = await this.#setFor(call, run, "state", options.roots);
+      const locks = await actOnLocksOfRoots(set, options, action, run);
       return Object.fromEntries((locks ?? []).flatMap(({ name, change }) => (change ? [[name, change.lock]] : [])));
     });
   }
@@ -177,7 +181,7 @@ export class LandformRoots {
   /** Record the remote modules of each selected root in its `.landform.lock.hcl`. */
   lockModules(options: SelectSettings = {}): Promise<void> {
     return this.#call(options, selectKeys, async (call, run) => {
-      await lockModules(await this.#setFor(call, "modules"), options, run);
+      await lockModules(await this.#setFor(call, run, "modules", options.roots), options, run);
     });
   }
 
@@ -193,7 +197,7 @@ export class LandformRoots {
   drift(options: DriftAllSettings = {}): Promise<DriftOutcome> {
     return this.#call(options, [...selectKeys, ...keysOf("both"), ...driftKeys], async (call, run) => {
       const [set, { keepRootsDrift }] = await Promise.all([
-        this.#setFor(call, "plan"),
+        this.#setFor(call, run, "plan", options.roots),
         import("@landform/edits/drift"),
       ]);
       const selected = call.take({ value: await selectRoots(set, options, run), diagnostics: [] });
@@ -224,7 +228,9 @@ export class LandformRoots {
       const isSaved = typeof first === "string" || first instanceof Uint8Array;
       const plan = isSaved ? await this.#load(call, first, run) : first && contentOfRoots(first);
       if (!plan) return call.fail("Invalid plan", "Pass a plan, or the path or the bytes of a saved plan.");
-      const { roots: current } = await this.#setFor(call, "apply");
+      const names = plan.roots.map(({ name }) => name);
+      const set = await this.#setFor(call, run, "apply", names);
+      const current = set.roots;
       const isOurs = plan.roots.every(({ name, shown, former }) =>
         former
           ? !current.has(name)
@@ -243,7 +249,7 @@ export class LandformRoots {
         const { unit } = current.get(root.name) ?? {};
         return unit ? { ...root, unit } : root;
       });
-      return this.#apply(call, { ...plan, roots }, options, { policies: await this.#policies(call) }, run);
+      return this.#apply(call, { ...plan, roots }, options, { set, policies: await this.#policies(call) }, run);
     });
   }
 
@@ -272,11 +278,12 @@ export class LandformRoots {
 
   async #plan(call: Call, command: string, selection: RootSelection, run: RootsRun) {
     const policies = await this.#policies(call);
-    const all = await includeRemovedRoots(await this.#setFor(call, command), selection, run);
+    const opened = await this.#setFor(call, run, command, selection.roots);
+    const all = await includeRemovedRoots(opened, selection, run);
     const set = call.take({ value: all && (await selectRoots(all, selection, run)), diagnostics: [] });
     const replan = (selected: readonly string[], applied: readonly RootPlan[] = []) =>
       planRoots({ ...set, selected }, { policies, applied }, run);
-    return { first: await replan(set.selected), replan, policies };
+    return { first: await replan(set.selected), replan, policies, set: opened };
   }
 
   #publish(plan: RootsPlan, call: Call): Promise<LandformRootsPlan> {
@@ -285,14 +292,18 @@ export class LandformRoots {
   }
 
   async #load(call: Call, source: string | Uint8Array, run: RootsRun): Promise<RootsPlan> {
-    return call.take({
-      value: await openRootsPlan(source, await this.#setFor(call, "apply"), "apply", run),
-      diagnostics: [],
-    });
+    const set = await this.#setFor(call, run, "apply", await rootsInPlanFile(source));
+    return call.take({ value: await openRootsPlan(source, set, "apply", run), diagnostics: [] });
   }
 
-  #setFor(call: Call, command: string): RootSet | Promise<RootSet> {
+  /** The roots as `command` needs them. A stage is among them only if it is `named`. */
+  async #setFor(call: Call, run: RootsRun, command: string, named: readonly string[] = []): Promise<RootSet> {
     const { directory, roots, past } = this.#set;
+    const hasStages = [...roots.values()].some(({ settings }) => settings.stages?.length);
+    if (hasStages && named.some((name) => name.includes("@") && !roots.has(name))) {
+      const set = await openSet(call, directory, this.#options, command, named);
+      return this.#options.init === false ? set : initUsableRoots(set, run);
+    }
     // A root in Git's history may be a unit too.
     const mayHaveUnits = [...roots.values()].some(({ unit }) => unit) || past?.renames.length || past?.removals.length;
     return mayHaveUnits ? openSet(call, directory, this.#options, command) : this.#set;
@@ -311,14 +322,15 @@ export class LandformRoots {
   async #apply(
     call: Call,
     plan: RootsPlan,
-    { review = [] }: ApplyAllSettings,
-    rounds: Pick<RootsReview, "policies" | "replan">,
+    { review = [], allowUnknownCreates = false }: ApplyAllSettings,
+    { set, ...rounds }: Pick<RootsReview, "policies" | "replan"> & { readonly set: RootSet },
     run: RootsRun,
   ) {
     const reviewers = [review]
       .flat()
       .map((reviewer) => async (each: RootsPlan, round: number) => reviewer(await this.#publish(each, call), round));
-    const { status, roots } = await applyRoots(plan, { ...rounds, reviewers }, run);
+    const { status, roots } = await applyRoots(plan, { ...rounds, reviewers }, { ...run, allowUnknownCreates });
+    await deleteStageStates(plan, set, run);
     call.standingOfRoots = Object.fromEntries(
       roots.flatMap(({ name, standing }) => (standing ? [[name, standing]] : [])),
     );
@@ -377,13 +389,20 @@ export class LandformRoots {
 }
 
 /** Terragrunt units are read for one `command`, on which their hooks and arguments depend. */
-async function openSet(call: Call, directory: string, options: OpenAllOptions, command: string): Promise<RootSet> {
+async function openSet(
+  call: Call,
+  directory: string,
+  options: OpenAllOptions,
+  command: string,
+  named: readonly string[] = [],
+): Promise<RootSet> {
   const { dialect, log, variables = {}, variableFiles = [] } = options;
   const diags = new DiagnosticList();
   const files = variableFiles.map((file) => variableOptionOf(file, directory));
   const print = (_: unknown, text: string): void => log?.info?.(text);
-  const opened = await openRoots({
+  const opened = await openRootsWithStages({
     directory,
+    named,
     dialect: typeof dialect === "object" ? nameOf(dialect) : dialect,
     env: projectEnvironment(options),
     variables: [...files, variablesOption(variables, diags)],

@@ -10,7 +10,7 @@ import {
 } from "@landform/project";
 import type { DriftSelection } from "./drift.js";
 import type { ProjectEvent } from "./events.js";
-import { keysOf, type OpenOptions } from "./options.js";
+import { type ApplySettings, keysOf, type OpenOptions } from "./options.js";
 import type { LandformRootsPlan } from "./roots-plan.js";
 
 export const sharedKeys = [
@@ -49,7 +49,10 @@ export interface PlanAllSettings extends SelectSettings, PlanningOptions, LimitO
 
 export interface DriftAllSettings extends SelectSettings, DriftSelection, LimitOptions {}
 
-export interface ApplyAllSettings extends Pick<SelectSettings, "signal">, LimitOptions, ApplyingOptions {
+export interface ApplyAllSettings
+  extends Pick<ApplySettings, "signal" | "allowUnknownCreates">,
+    LimitOptions,
+    ApplyingOptions {
   /** Asked once in each round. */
   readonly review?: RootsReviewer | readonly RootsReviewer[] | undefined;
 }
@@ -64,7 +67,7 @@ export interface RootsOutcome {
 
 export const selectKeys = ["signal", "roots", "changedSince", "withDependencies", "withDependents"];
 export const planKeys = [...selectKeys, ...keysOf("plan"), ...keysOf("both")];
-export const applyKeys = ["signal", "review", ...keysOf("both"), ...keysOf("apply")];
+export const applyKeys = ["signal", "review", "allowUnknownCreates", ...keysOf("both"), ...keysOf("apply")];
 
 /** An error for each option that only one root can take. */
 export function singleRootOptions(options: PlanAllSettings & ApplyAllSettings): readonly Diagnostic[] {

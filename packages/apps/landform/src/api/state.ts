@@ -275,7 +275,10 @@ type UseState<T> = (session: StateSession, project: Project, call: Call) => Prom
 /** Call `use` with the stored state, without a lock and without waiting for other operations. */
 export function readState<T>(runner: Runner, options: CallOptions, use: UseState<T>): Promise<T> {
   return runner.call(options, callKeys, async (call) => {
-    const project = await followingSecrets(await runner.loadForState(call, "read"));
+    const loaded = await followingSecrets(await runner.loadForState(call, "read"));
+    // Reading must not bring back the workspace of a destroyed stage.
+    const isStage = runner.settings.environment?.root.settings.isStage;
+    const project = isStage ? { ...loaded, backendAccess: { ...loaded.backendAccess, readOnly: true } } : loaded;
     return runner.withState(call, project, "read", (session) => use(session, project, call));
   });
 }

@@ -138,9 +138,10 @@ export async function isRootsPlanFile(file: string): Promise<boolean> {
 }
 
 /** The names of the roots in a saved plan. Empty for any other file, and for a damaged one, which `openRootsPlan` reports. */
-export async function rootsInPlanFile(file: string): Promise<readonly string[]> {
+export async function rootsInPlanFile(source: string | Uint8Array): Promise<readonly string[]> {
   try {
-    const document: unknown = JSON.parse((await readWithin(file, limits.stateBytes)).toString());
+    const content = typeof source === "string" ? await readWithin(source, limits.stateBytes) : Buffer.from(source);
+    const document: unknown = JSON.parse(content.toString());
     const roots = isRecord(document) && Array.isArray(document.roots) ? document.roots : [];
     return roots.filter(isSavedRoot).map(({ name }) => name);
   } catch {
