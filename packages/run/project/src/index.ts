@@ -164,7 +164,7 @@ export {
 } from "./request-options.js";
 export type { AppliedCounts } from "./run/apply-counts.js";
 export { guardAutoApproval } from "./run/guard-auto-approval.js";
-export { guardMoves, type MoveChecks } from "./run/guard-moves.js";
+export { guardMoves, type MoveChecks, type RenameResponse } from "./run/guard-moves.js";
 export type {
   AppliedRun,
   PausedRun,

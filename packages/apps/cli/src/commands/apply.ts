@@ -144,6 +144,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
       interrupts,
       goal: isRefresh ? "refresh" : "apply",
       view: { format: isRefresh ? "none" : parsed.flags.summary ? "summary" : "full" },
+      onRename: isRefresh ? "warn" : "refuse",
       live,
       policyPaths: parsed.flags.policy,
       async conclude(result) {

@@ -86,6 +86,7 @@ export const why: Command = {
         interrupts,
         goal: "plan",
         view: { format: "none" },
+        onRename: "warn",
         policyPaths: [],
         noConfiguration: noConfigurationFiles(".", context.dialect),
         mayRunRemotely: false,

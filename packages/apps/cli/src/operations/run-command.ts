@@ -13,6 +13,7 @@ import {
   type PlanRequest,
   type PlanReviewer,
   type Project,
+  type RenameResponse,
   runInRounds,
   standingLines,
 } from "@landform/project";
@@ -41,6 +42,8 @@ export interface RunJob extends Pick<PlanRequest, "goal" | "planPath" | "generat
   readonly live?: ApplyView | undefined;
   /** The files and directories of `-policy`. */
   readonly policyPaths: readonly string[];
+  /** For a new plan. Defaults to `refuse`. */
+  readonly onRename?: RenameResponse;
   /** Asks for approval before an apply. */
   readonly prompt?: PlanReviewer | undefined;
   /** Shows the end of a successful run, and returns the exit code. */
@@ -104,11 +107,11 @@ export async function runJob(
   loaded: Pick<PlanRequest, "project" | "policies" | "options" | "variables" | "earlierPlan">,
   warnings: readonly Diagnostic[],
 ): Promise<number> {
-  const { context, args, interrupts } = job;
+  const { context, args, interrupts, onRename = "refuse" } = job;
   const request: PlanRequest = {
     ...loaded,
     ...requestOf(job),
-    checkMoves: movesCheck(context, loaded.project, { signal: interrupts.graceful, findsRenames: !loaded.earlierPlan }),
+    checkMoves: movesCheck(context, loaded.project, interrupts.graceful, loaded.earlierPlan ? "ignore" : onRename),
   };
   const beforeUnaskedApply = args.flags.state ? undefined : (project: Project) => showStateOwner(context, project);
   const { hooks, flush } = runHooks({ ...job, beforeUnaskedApply }, request, warnings);
@@ -150,9 +153,10 @@ function requestOf({ context, args, interrupts, goal, planPath, generateConfigPa
 export function movesCheck(
   context: CommandContext,
   project: Project,
-  { signal, findsRenames }: { readonly signal: AbortSignal; readonly findsRenames: boolean },
+  signal: AbortSignal,
+  onRename: RenameResponse,
 ): PlanRequest["checkMoves"] {
-  return guardMoves(context.unitDirectory ?? project.directory, { findsRenames }, async () => {
+  return guardMoves(context.unitDirectory ?? project.directory, onRename, async () => {
     const { providers = [], log = context.log } = await projectOptions(context);
     const options = {
       dialect: context.dialectChooser.asked,

@@ -70,7 +70,7 @@ async function completeRequest(
   signal: AbortSignal,
 ): Promise<Pick<PlanRequest, "project" | "originalDirectory" | "checkMoves">> {
   const project = await followingSecrets(loaded);
-  const checkMoves = movesCheck(context, project, { signal, findsRenames: false });
+  const checkMoves = movesCheck(context, project, signal, "ignore");
   const originalDirectory = context.unitRounds ? project.directory : context.originalDirectory;
   return { project, originalDirectory, checkMoves };
 }

@@ -4,7 +4,14 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
 import type { PlanMode } from "@landform/plan";
-import { type FindStage, guardMoves, type PlanRequest, type PlanToReview, type Project, type VariableOption } from "@landform/project";
+import {
+  type FindStage,
+  guardMoves,
+  type PlanRequest,
+  type PlanToReview,
+  type Project,
+  type VariableOption,
+} from "@landform/project";
 import { ancestorsOf, type ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { OpenOptions } from "./options.js";
@@ -73,8 +80,8 @@ export function movesCheck(
   { project, earlierPlan }: Pick<PlanRequest, "project" | "earlierPlan">,
 ): PlanRequest["checkMoves"] {
   // A backend that the caller supplies has no state of an earlier commit's root.
-  const findsRenames = earlierPlan === undefined && settings.project.backend === undefined;
-  return guardMoves(project.directory, { findsRenames }, async () =>
+  const onRename = earlierPlan === undefined && settings.project.backend === undefined ? "refuse" : "ignore";
+  return guardMoves(project.directory, onRename, async () =>
     (await import("@landform/multi-root")).moveChecks(project, optionsForOtherRoots(settings), call.signal),
   );
 }

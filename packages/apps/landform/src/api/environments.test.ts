@@ -77,7 +77,7 @@ describe("a stage", () => {
   });
 });
 
-it("recognizes a renamed root in a plain open", async () => {
+it("refuses to create the objects of a renamed root again, in a plain open", async () => {
   const directory = temporaryDirectory({
     ".gitignore": ".terraform\nstates\n",
     "old/main.tf": 'resource "terraform_data" "a" { input = "x" }',
@@ -94,6 +94,7 @@ it("recognizes a renamed root in a plain open", async () => {
   mkdirSync(renamed);
   renameSync(path.join(directory, "old/main.tf"), path.join(renamed, "main.tf"));
   git("rm", "-q", "old/backend.tf");
-  const { warnings } = await (await open({ directory: renamed })).plan();
-  expect(warnings.map(({ summary }) => summary)).toEqual(["Root may have been renamed"]);
+  const project = await open({ directory: renamed });
+  await expect(project.apply()).rejects.toThrow(/moved \{/);
+  expect(await project.state.list()).toEqual([]);
 });

@@ -12,7 +12,7 @@ export function moveChecks(
   return {
     pendingMoves: (plan, directory, base) =>
       checkPendingMovesOfRoot({ plan, project, directory, base, signal }, options),
-    abandonedState: (plan, directory) =>
-      abandonedStateWarnings({ project, plan }, directory, { ...options, env: project.env }, signal),
+    abandonedState: (plan, directory, onlyWarns) =>
+      abandonedStateWarnings({ project, plan }, directory, { ...options, env: project.env }, signal, { onlyWarns }),
   };
 }

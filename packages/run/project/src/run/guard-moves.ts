@@ -10,8 +10,11 @@ export interface MoveChecks {
   /** Checks a plan against the `moved` blocks of the roots file in `base`. */
   readonly pendingMoves: (plan: ProjectPlan, directory: string, base: string) => Promise<readonly Diagnostic[]>;
   /** Checks whether a first plan would recreate the objects of an abandoned state. */
-  readonly abandonedState: (plan: ProjectPlan, directory: string) => Promise<readonly Diagnostic[]>;
+  readonly abandonedState: (plan: ProjectPlan, directory: string, onlyWarns: boolean) => Promise<readonly Diagnostic[]>;
 }
+
+/** What a recognized rename does to a plan. */
+export type RenameResponse = "refuse" | "warn" | "ignore";
 
 /**
  * The `checkMoves` of a root that runs alone in `workingDirectory`. It calls `load` only below a `landform.roots.hcl` with
@@ -19,7 +22,7 @@ export interface MoveChecks {
  */
 export function guardMoves(
   workingDirectory: string,
-  { findsRenames }: { readonly findsRenames: boolean },
+  onRename: RenameResponse,
   load: () => Promise<MoveChecks>,
 ): PlanRequest["checkMoves"] {
   // Terragrunt runs a unit in a copy below the unit's own directory.
@@ -28,8 +31,8 @@ export function guardMoves(
     const diagnostics: Diagnostic[] = [];
     for (const base of ancestorsOf(directory).filter(hasMovedBlocks))
       diagnostics.push(...(await (await load()).pendingMoves(plan, directory, base)));
-    if (findsRenames && !hasErrors(diagnostics) && mayBeRenamed(plan, directory))
-      diagnostics.push(...(await (await load()).abandonedState(plan, directory)));
+    if (onRename !== "ignore" && !hasErrors(diagnostics) && mayBeRenamed(plan, directory))
+      diagnostics.push(...(await (await load()).abandonedState(plan, directory, onRename === "warn")));
     return { value: plan, diagnostics };
   };
 }
