@@ -14,8 +14,8 @@ import { rootsFileName } from "@landform/repository";
 import { rootError } from "@landform/repository/roots";
 import { backendOfRoot } from "@landform/repository/states";
 import type { Root, RootSet, RootsRun } from "../root.js";
-import { type OtherWorkspace, otherWorkspaces, type UnlistedWorkspaces } from "../select/other-workspaces.js";
 import type { RootSelection } from "../select/select-roots.js";
+import { type OtherWorkspace, otherWorkspaces, type UnlistedWorkspaces } from "../stages/other-workspaces.js";
 import { type RootResult, withUnitHooks } from "../units/unit-runs.js";
 import { runInSelectedRoots } from "./each-root.js";
 

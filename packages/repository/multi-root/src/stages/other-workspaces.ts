@@ -7,10 +7,10 @@ import { type Project, settingsInUse } from "@landform/project";
 import { Picture } from "@landform/repository/picture";
 import { isAtOrBelow, matchesPatternTypedIn, pathOf, sampleSuffix, stagePrefixesOf } from "@landform/repository/roots";
 import type { Root, RootSet, RootsRun } from "../root.js";
-import { stagesLike } from "../stages/list-stages.js";
+import type { RootSelection } from "../select/match-roots.js";
+import { workspacesOfRoot } from "../select/root-workspaces.js";
 import { stateLocationOf } from "../state-location-of.js";
-import type { RootSelection } from "./match-roots.js";
-import { workspacesOfRoot } from "./root-workspaces.js";
+import { stagesLike } from "./list-stages.js";
 
 /** A selected root, with its backend resolved. */
 export interface RootWithProject {
