@@ -37,7 +37,8 @@ describe("a pull request", () => {
 
   it("that renames a root is told of the block, which then moves the state", async () => {
     const repo = await applied();
-    await repo.plan(repo.open({ ...deletion, ...root("new", object("x", '"one"')) }), shallow);
+    const bare = repo.open({ ...deletion, ...root("new", object("x", '"one"')) });
+    expect((await repo.plan(bare, shallow)).result).toBe(false);
     expect(repo.comment(1).body).toContain(`\`\`\`hcl\n${moved}\`\`\``);
     expect(repo.comment(1).body).not.toContain("removed {");
     const pull = repo.open({ ...deletion, ...root("new", object("x", '"one"')), [file]: moved });

@@ -43,11 +43,27 @@ describe("a pull request that gives a root another state", () => {
   it.each(Object.entries(layouts))("is named first in the comment, if it changes %s", async (_, files) => {
     const repo = repository(files("old"));
     await repo.seed();
-    expect((await repo.plan(repo.open(files("new")), { isShallow: true })).result).toBe(true);
+    expect((await repo.plan(repo.open(files("new")), { isShallow: true })).result).toBe(false);
+    expect(repo.comment(1).body).toContain("Objects would be created twice");
     expect(repo.comment(1).body).toMatch(/Commit `\w+`\n\n\*\*Another state than on the base branch:\*\* `a`\. /);
     const other = repo.open({ "a/more.tf": object("y", "1"), ...root("b", object("z", "1")) });
     expect((await repo.plan(other)).result).toBe(true);
     expect(repo.comment(other).body).not.toMatch(/another state/i);
+  });
+
+  it("is applied as a new copy once it has the removed block of the error", async () => {
+    const files = layouts["its backend block"];
+    const repo = repository(files("old"));
+    await repo.seed();
+    const refused = await repo.plan(repo.open(files("new")), { isShallow: true });
+    const [, commit] = /commit {2}= "(\w+)"/.exec(refused.log);
+    const block = `removed {\n from = "a"\n commit = "${commit}"\n destroy = false\n}`;
+    const pull = repo.open({ ...files("new"), "landform.roots.hcl": block });
+    expect((await repo.plan(pull, { isShallow: true })).result).toBe(true);
+    repo.push("main", { "README.md": "later" });
+    repo.merge(pull, "squash");
+    const { result, log } = await repo.apply({ isShallow: true });
+    expect([result, repo.inputs("old"), repo.inputs("new")], log).toEqual([true, { x: 1 }, { x: 1 }]);
   });
 
   it("is named first if the job's settings have moved the state", async () => {

@@ -51,6 +51,5 @@ it.each(Object.keys(cases))("reports the state that is left behind by a change o
   // Later commits of the same root must not hide the change.
   for (const edit of [1, 2, 3, 4, 5]) commit("new", edit);
   git("clean", "-qfdx");
-  const plan = await (await openAll({ directory, env })).plan();
-  expect(plan.roots[0].notes.join(" ")).toContain("behind");
+  await expect((await openAll({ directory, env })).plan()).rejects.toThrow("Objects would be created twice");
 });

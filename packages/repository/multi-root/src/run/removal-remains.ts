@@ -78,9 +78,8 @@ const mostBlocks = 20;
 /** Suggest the `moved` and `removed` blocks that the roots file lacks for a plan's renamed and removed roots. */
 export function adviceOnMissingBlocks({ roots, remains = [] }: RootsPlan): readonly BlocksAdvice[] {
   const blocksOf = (isRenamed: boolean): readonly string[] => {
-    // The error of a failed root has its block already.
-    const found = roots.flatMap(({ status, likelyRename: { kind, block } = {} }) =>
-      block && status !== "failed" && (kind === "renamed") === isRenamed ? rootsMovesText([block]) : [],
+    const found = roots.flatMap(({ likelyRename: { kind, block } = {} }) =>
+      block && (kind === "renamed") === isRenamed ? rootsMovesText([block]) : [],
     );
     return [...new Set(found)];
   };
