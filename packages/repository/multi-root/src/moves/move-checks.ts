@@ -1,7 +1,7 @@
 import type { MoveChecks, Project } from "@landform/project";
 import type { RootsOptions } from "../roots-options.js";
 import { checkPendingMovesOfRoot } from "./guard-one-root.js";
-import { abandonedStateWarnings } from "./renamed-alone.js";
+import { abandonedStateProblems } from "./renamed-alone.js";
 
 /** The checks that `guardMoves` runs on the plans of `project`. */
 export function moveChecks(
@@ -13,6 +13,6 @@ export function moveChecks(
     pendingMoves: (plan, directory, base) =>
       checkPendingMovesOfRoot({ plan, project, directory, base, signal }, options),
     abandonedState: (plan, directory, onlyWarns) =>
-      abandonedStateWarnings({ project, plan }, directory, { ...options, env: project.env }, signal, { onlyWarns }),
+      abandonedStateProblems({ project, plan }, directory, { ...options, env: project.env }, signal, { onlyWarns }),
   };
 }

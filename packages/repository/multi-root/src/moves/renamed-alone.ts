@@ -23,7 +23,7 @@ import { workspaceForOtherRoots } from "./shared-workspace.js";
  * deleted when this directory was added, or its own under an earlier backend or workspace. That is an error if most objects
  * match, except with `onlyWarns`, for an exact plan, and under a link that stands in for another tool.
  */
-export async function abandonedStateWarnings(
+export async function abandonedStateProblems(
   shown: PlanToReview,
   directory: string,
   options: Pick<RootsOptions, "project" | "dialect" | "program" | "env">,
