@@ -81,7 +81,7 @@ describe.skipIf(!havePostgres || !haveOpenssl)("pg with TLS and passwords (needs
     ["SSL_CERT_DIR", "sslmode=verify-full", { SSL_CERT_DIR: file("nested/folder") }],
     ["a root certificate", "sslmode=verify-full", root("ca.pem")],
     ["the server's certificate as the root", "sslmode=verify-full", root("server.pem")],
-    ["a small hello", "sslmode=verify-full", { ...trusted, GODEBUG: "tlsmlkem=0" }],
+    ["a large hello", "sslmode=verify-full", { ...trusted, GODEBUG: "tlsmlkem=1" }],
     ["an unknown authority", "sslmode=verify-full", {}, unknownAuthority],
     ["a root that replaces the system's", "sslmode=require", { ...trusted, ...root("other.pem") }, unknownAuthority],
     ["an empty root", "sslmode=verify-ca", { ...trusted, ...root("empty/ca.pem") }, unknownAuthority],
@@ -199,9 +199,9 @@ describe("a firewall that drops TLS hellos", () => {
   };
 
   it.each([
-    { type: "pg", GODEBUG: "", fits: false },
-    { type: "pg", GODEBUG: "tlsmlkem=0", fits: true },
-    { type: "s3", GODEBUG: "tlsmlkem=0", fits: true },
+    { type: "pg", GODEBUG: "tlsmlkem=1", fits: false },
+    { type: "pg", GODEBUG: "", fits: true },
+    { type: "s3", GODEBUG: "", fits: true },
   ])("$type with $GODEBUG fits one packet: $fits", async ({ type, GODEBUG, fits }) => {
     const seen = new Set();
     const port = await startFirewall((size, socket) => seen.add(size <= 1460) && socket.destroy());
@@ -212,6 +212,7 @@ describe("a firewall that drops TLS hellos", () => {
 
   it("is mentioned when pg times out", async () => {
     const port = await startFirewall(() => undefined);
-    expect(await initErrors(blocks.pg(port, "connect_timeout=4"))).toMatch(/handshake timeout .*GODEBUG=tlsmlkem=0/);
+    const errors = await initErrors(blocks.pg(port, "connect_timeout=4"), { GODEBUG: "tlsmlkem=1" });
+    expect(errors).toMatch(/handshake timeout .*GODEBUG=tlsmlkem=0/);
   });
 });

@@ -90,7 +90,7 @@ export class HttpClient {
       const response = await transport.send({ url, path, method, headers, body, signal, silence: Silence.current });
       return { kind: "answer", url, method, ...decodeResponse(response, decodesGzip) };
     } catch (error) {
-      return requestProblem(method, url, error);
+      return requestProblem(method, url, error, this.#options.env);
     }
   }
 }

@@ -1,4 +1,7 @@
-import { codeOf } from "@landform/diagnostics";
+import { codeOf, messageOf } from "@landform/diagnostics";
+import type { ProcessEnvironment } from "@landform/system";
+import { wantsPostQuantumKeys, wantsRsaKeyExchange } from "./go-debug.js";
+
 /** That there is no answer, and why, in the words that people search for. */
 export interface HttpProblem {
   readonly kind: "httpProblem";
@@ -27,17 +30,31 @@ export type ConnectionFailure =
 /** The code of an error whose cause is a timeout during a TLS handshake. */
 export const stalledHandshakeCode = "ERR_STALLED_HANDSHAKE";
 
-/** Follows the message of such a timeout. */
-export const handshakeAdvice = "(if a firewall drops large TLS hellos, set GODEBUG=tlsmlkem=0)";
+/** The message for a timeout during a TLS handshake. It names the setting that may be the cause. */
+export function stalledHandshakeMessage(timeout: string, env: ProcessEnvironment): string {
+  if (!wantsPostQuantumKeys(env)) return timeout;
+  return `${timeout} (if a firewall drops large TLS hellos, set GODEBUG=tlsmlkem=0)`;
+}
+
+/**
+ * The message for a server's refusal of our hello, or undefined for any other error. The server's alert gives no reason,
+ * so this can only name the likely one.
+ */
+export function refusedHandshakeMessage(error: unknown, env: ProcessEnvironment): string | undefined {
+  if (!messageOf(error).includes("alert handshake failure")) return undefined;
+  const refusal = "remote error: tls: handshake failure";
+  if (wantsRsaKeyExchange(env)) return refusal;
+  return `${refusal} (if the server has only RSA key exchange, enable ECDHE there, or set GODEBUG=tlsrsakex=1)`;
+}
 
 export function isHttpProblem(value: unknown): value is HttpProblem {
   return typeof value === "object" && value !== null && "kind" in value && value.kind === "httpProblem";
 }
 
 /** Why a request got no answer. Others' certificates stay what they are, however often one asks. */
-export function requestProblem(method: string, url: URL, error: unknown): HttpProblem {
+export function requestProblem(method: string, url: URL, error: unknown, env: ProcessEnvironment = {}): HttpProblem {
   const verb = `${method.slice(0, 1)}${method.slice(1).toLowerCase()}`;
-  const message = `${verb} "${withoutPassword(url)}": ${causeOf(error, url)}`;
+  const message = `${verb} "${withoutPassword(url)}": ${causeOf(error, url, env)}`;
   const [isTemporary, failure] = [!message.includes("x509: "), failureOf(error)];
   return { kind: "httpProblem", message, attempts: 1, isTemporary, ...(failure && { failure }) };
 }
@@ -50,19 +67,19 @@ export function withoutPassword(url: URL): string {
   return shown.href;
 }
 
-function causeOf(error: unknown, url: URL): string {
+function causeOf(error: unknown, url: URL, env: ProcessEnvironment): string {
   if (!(error instanceof Error)) return String(error);
   // Node tries all addresses of a name and gives one error with no text of its own.
-  if (error instanceof AggregateError && error.errors.length > 0) return causeOf(error.errors.at(-1), url);
+  if (error instanceof AggregateError && error.errors.length > 0) return causeOf(error.errors.at(-1), url, env);
   if (error.name === "TimeoutError")
     return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
   const code = networkCodeOf(error);
-  if (code === stalledHandshakeCode) return `${causeOf(error.cause, url)} ${handshakeAdvice}`;
-  const known = causes[code]?.(error, url);
+  if (code === stalledHandshakeCode) return stalledHandshakeMessage(causeOf(error.cause, url, env), env);
+  const known = causes[code]?.(error, url) ?? refusedHandshakeMessage(error, env);
   if (known !== undefined) return known;
   if (unknownAuthority.has(code)) return certificateWords("certificate signed by unknown authority");
   if (weakCertificate.test(error.message)) return certificateWords(error.message);
-  return error.cause instanceof Error ? causeOf(error.cause, url) : error.message;
+  return error.cause instanceof Error ? causeOf(error.cause, url, env) : error.message;
 }
 
 function failureOf(error: unknown): ConnectionFailure | undefined {

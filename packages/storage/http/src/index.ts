@@ -23,8 +23,9 @@ export {
 export {
   type ConnectionFailure,
   type HttpProblem,
-  handshakeAdvice,
   isHttpProblem,
+  refusedHandshakeMessage,
+  stalledHandshakeMessage,
   withoutPassword,
 } from "./http-problem.js";
 export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-url.js";
@@ -53,6 +54,7 @@ export {
 } from "./sign-in/sign-in.js";
 export { fetchDocument, sendSignInRequest, textAt } from "./sign-in/sign-in-request.js";
 export { Silence, type StallLimits } from "./silence.js";
+export { keyExchangeOptions } from "./tls-handshake.js";
 export { tlsOptions } from "./tls-options.js";
 export { readCertificateFolder, trustedCertificates } from "./trusted-certificates.js";
 export { userAgent } from "./user-agent.js";

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import type { Socket } from "node:net";
 import { type SecureContextOptions, TLSSocket } from "node:tls";
 import type { ProcessEnvironment } from "@landform/system";
+import { wantsPostQuantumKeys, wantsRsaKeyExchange } from "./go-debug.js";
 import { stalledHandshakeCode } from "./http-problem.js";
 
 /** Go's key exchanges, without the post-quantum one. */
@@ -20,6 +21,9 @@ const cipherSuites = [
   ]),
 ];
 
+/** What `GODEBUG=tlsrsakex=1` adds in Go. */
+const rsaCipherSuites = ["AES128-GCM-SHA256", "AES256-GCM-SHA384", "AES128-SHA", "AES256-SHA"];
+
 /** The signatures that Go accepts in a handshake. */
 const signatureAlgorithms = [
   "ed25519",
@@ -36,20 +40,16 @@ const securityLevel = "@SECLEVEL=1";
  */
 export function handshakeOptions(env: ProcessEnvironment): SecureContextOptions {
   return {
-    ciphers: [...cipherSuites, securityLevel].join(":"),
+    ciphers: [...cipherSuites, ...(wantsRsaKeyExchange(env) ? rsaCipherSuites : []), securityLevel].join(":"),
     sigalgs: signatureAlgorithms.join(":"),
     secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT | constants.SSL_OP_NO_RENEGOTIATION,
-    ...(wantsSmallHello(env) && { ecdhCurve: classicalGroups }),
+    ...keyExchangeOptions(env),
   };
 }
 
-/**
- * A post-quantum key makes the hello larger than one packet, and some firewalls drop that. Go's switch for it was
- * called `tlskyber` in Go 1.23. The last setting counts.
- */
-export function wantsSmallHello({ GODEBUG = "" }: ProcessEnvironment): boolean {
-  const setting = GODEBUG.split(",").findLast((each) => /^tls(mlkem|kyber)=/.test(each));
-  return setting?.endsWith("=0") ?? false;
+/** The key exchanges to offer, for a client that takes no other of our options. They keep its hello within one packet. */
+export function keyExchangeOptions(env: ProcessEnvironment): Pick<SecureContextOptions, "ecdhCurve"> {
+  return wantsPostQuantumKeys(env) ? {} : { ecdhCurve: classicalGroups };
 }
 
 /** If `socket` is still shaking hands, wraps `timeout` in an error with `stalledHandshakeCode`. */

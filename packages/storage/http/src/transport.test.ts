@@ -151,6 +151,9 @@ describe.skipIf(spawnSync("openssl", ["version"]).error)("TLS and proxies (needs
     const issue = (name: string, more: string) =>
       openssl(`req -x509 -key key -subj /CN=${name} -out ${name}.pem ${more}`);
     openssl("ecparam -genkey -name prime256v1 -out key");
+    openssl(
+      "req -x509 -newkey rsa:2048 -nodes -keyout rsa.key -subj /CN=rsa -out rsa.pem -addext subjectAltName=IP:127.0.0.1",
+    );
     issue("root", "-days 2");
     issue("intermediate", "-CA root.pem -CAkey key");
     issue("unrelated", "-CA root.pem -CAkey key");
@@ -206,6 +209,49 @@ describe.skipIf(spawnSync("openssl", ["version"]).error)("TLS and proxies (needs
   it("trusts nothing if its own authorities are empty", async () => {
     const address = `https://127.0.0.1:${await listen(https.createServer(identity(), echoTarget))}`;
     expect(await get(address, { SSL_CERT_FILE: file("root.pem") }, {}, { ca: "" })).toMatch(/unknown authority$/);
+  });
+
+  // A server that asks for a client's certificate puts that into the ticket, which makes it large.
+  it.each([
+    { maxVersion: "TLSv1.2", GODEBUG: "", hasLargeTicket: false, fits: true, resumes: true },
+    { maxVersion: "TLSv1.3", GODEBUG: "", hasLargeTicket: false, fits: true, resumes: true },
+    { maxVersion: "TLSv1.2", GODEBUG: "", hasLargeTicket: true, fits: true, resumes: false },
+    { maxVersion: "TLSv1.3", GODEBUG: "", hasLargeTicket: true, fits: true, resumes: false },
+    { maxVersion: "TLSv1.3", GODEBUG: "tlsmlkem=1", hasLargeTicket: true, fits: false, resumes: true },
+  ])(
+    "with $maxVersion, $GODEBUG and a large ticket ($hasLargeTicket), hellos fit one packet: $fits, and resume: $resumes",
+    async ({ maxVersion, GODEBUG, hasLargeTicket, fits, resumes }) => {
+      const options = { ...identity(), maxVersion, requestCert: hasLargeTicket, rejectUnauthorized: false };
+      const server = https.createServer(options, ({ socket }, response) =>
+        response.setHeader("Connection", "close").end(String(socket.isSessionReused())),
+      );
+      const port = await listen(server);
+      const hellos = [];
+      const firewall = net.createServer((client) => {
+        client.pipe(net.connect(port, "127.0.0.1").on("error", () => undefined)).pipe(client);
+        client.once("data", (bytes) => hellos.push(5 + bytes.readUInt16BE(3) <= 1460));
+      });
+      const url = new URL(`https://127.0.0.1:${await listen(firewall)}`);
+      const tls = { certificate: readFileSync(file("rsa.pem"), "utf8"), key: readFileSync(file("rsa.key"), "utf8") };
+      const client = new HttpClient({ dialect, env: { GODEBUG, SSL_CERT_FILE: file("root.pem") }, tls });
+      expect([await read(client, { url }), await read(client, { url })]).toEqual(["false", String(resumes)]);
+      expect(hellos).toEqual([fits, fits]);
+    },
+  );
+
+  it.each([
+    ["", "AES128-GCM-SHA256", /tls: handshake failure \(.*RSA key exchange.*GODEBUG=tlsrsakex=1\)$/],
+    ["tlsrsakex=1", "AES128-GCM-SHA256", /^AES128-GCM-SHA256$/],
+    ["tlsrsakex=1", "AES256-SHA", /^AES256-SHA$/],
+    ["tlsrsakex=1", "AES256-SHA:ECDHE-RSA-AES256-SHA", /^ECDHE-RSA-AES256-SHA$/],
+    ["tlsrsakex=1", "AES128-SHA256", /remote error: tls: handshake failure$/],
+  ])("GODEBUG=%s with a server that has only %s", async (GODEBUG, ciphers, want) => {
+    const rsa = { key: readFileSync(file("rsa.key")), cert: readFileSync(file("rsa.pem")) };
+    const options = { ...rsa, ciphers, maxVersion: "TLSv1.2", honorCipherOrder: false };
+    const port = await listen(
+      https.createServer(options, ({ socket }, response) => response.end(socket.getCipher().name)),
+    );
+    expect(await get(`https://127.0.0.1:${port}`, { GODEBUG, SSL_CERT_FILE: file("rsa.pem") })).toMatch(want);
   });
 
   it("does not renegotiate", async () => {
@@ -298,7 +344,7 @@ describe("a connection that breaks", () => {
     const port = await listen(net.createServer((socket) => socket.once("data", () => vi.advanceTimersByTime(10_000))));
     const client = new HttpClient({ dialect, env: {} });
     expect(await read(client, { url: new URL(`https://127.0.0.1:${port}`) })).toMatch(
-      /net\/http: TLS handshake timeout \(.*GODEBUG=tlsmlkem=0\)$/,
+      /net\/http: TLS handshake timeout$/,
     );
   });
 
@@ -311,7 +357,7 @@ describe("a connection that breaks", () => {
     const tunnel = http.createServer().on("connect", (_request, socket) => {
       socket.once("data", () => onHello(socket)).write("HTTP/1.1 200 OK\r\n\r\n");
     });
-    const env = { HTTPS_PROXY: `http://127.0.0.1:${await listen(tunnel)}` };
+    const env = { GODEBUG: "tlsmlkem=1", HTTPS_PROXY: `http://127.0.0.1:${await listen(tunnel)}` };
     expect(await read(new HttpClient({ dialect, env }), { url: new URL("https://example.test") })).toMatch(message);
   });
 
@@ -319,7 +365,7 @@ describe("a connection that breaks", () => {
     const deadline = new AbortController();
     const expire = () => deadline.abort(new DOMException("", "TimeoutError"));
     const port = await listen(net.createServer((socket) => socket.once("data", expire)));
-    const message = await get(`https://127.0.0.1:${port}`, {}, { signal: deadline.signal });
+    const message = await get(`https://127.0.0.1:${port}`, { GODEBUG: "tlsmlkem=1" }, { signal: deadline.signal });
     expect(message).toMatch(/context deadline exceeded .*GODEBUG=tlsmlkem=0/);
   });
 });

@@ -4,11 +4,13 @@ import type { Duplex } from "node:stream";
 import { type ConnectionOptions, connect, TLSSocket } from "node:tls";
 import { codeOf } from "@landform/diagnostics";
 import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpoint.js";
+import { wantsPostQuantumKeys } from "./go-debug.js";
 import type { HttpClientOptions } from "./http-request.js";
 import { proxyFor } from "./proxy-for.js";
 import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
 import type { Silence } from "./silence.js";
-import { afterHandshake, limitHandshake, markStalledHandshake, wantsSmallHello } from "./tls-handshake.js";
+import { SmallHelloAgent } from "./small-hello-agent.js";
+import { afterHandshake, limitHandshake, markStalledHandshake } from "./tls-handshake.js";
 import { tlsOptions } from "./tls-options.js";
 import { credentialsHeader } from "./url-credentials.js";
 import { userAgent } from "./user-agent.js";
@@ -90,9 +92,8 @@ export class Transport {
     const maxSockets = singleConnection === true ? 1 : Number.POSITIVE_INFINITY;
     const options = { ...dialOptions, keepAlive: true, timeout: idleTimeoutMs, maxSockets, socketPath };
     if (peer.protocol === "http:") return new http.Agent(options);
-    // The ticket of a resumed session can make the hello large too.
-    const sessions = wantsSmallHello(env) ? { maxCachedSessions: 0 } : {};
-    return new https.Agent({ ...(await this.#tlsFor(peer, serverName)), ...options, ...sessions });
+    const secure = { ...(await this.#tlsFor(peer, serverName)), ...options };
+    return wantsPostQuantumKeys(env) ? new https.Agent(secure) : new SmallHelloAgent(secure);
   }
 
   async #tlsFor(peer: URL, serverName?: string): Promise<ConnectionOptions> {

@@ -1,4 +1,6 @@
-import { codeOf, invariant, messageOf } from "@landform/diagnostics";
+import process from "node:process";
+import { codeOf, invariant, isRecord, messageOf } from "@landform/diagnostics";
+import { keyExchangeOptions } from "@landform/http";
 import pg from "pg";
 import type { Log } from "../errors.js";
 import type { DatabaseUrl } from "./database-url.js";
@@ -76,6 +78,7 @@ export class Connector {
 
       constructor(config?: pg.ClientConfig) {
         super({ ...config, connectionString: currentUrl() });
+        setKeyExchanges(this);
         // A broken connection fails its next query, and the pool replaces it.
         this.on("error", ignore).on("end", () => this.isPrepared || leave(this.url));
       }
@@ -120,12 +123,18 @@ function isSessionExecuting(url: string, id: string): Promise<boolean> {
 async function withConnection<T>(connectionString: string, work: (client: pg.Client) => Promise<T>): Promise<T> {
   const deadlines = { connectionTimeoutMillis: connectTimeoutMs, query_timeout: connectTimeoutMs };
   const client = new pg.Client({ connectionString, ...deadlines }).on("error", ignore);
+  setKeyExchanges(client);
   try {
     await client.connect();
     return await work(client);
   } finally {
     client.end().catch(ignore);
   }
+}
+
+/** The TLS settings of a URL replace those of the driver's `ssl` option, so ours are added afterwards. */
+function setKeyExchanges({ ssl }: { readonly ssl: unknown }): void {
+  if (isRecord(ssl)) Object.assign(ssl, keyExchangeOptions(process.env));
 }
 
 /** An outage, a missing file or a wrong password is no reason to try weaker TLS. */

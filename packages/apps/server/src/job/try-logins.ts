@@ -1,3 +1,5 @@
+import process from "node:process";
+import { keyExchangeOptions } from "@landform/http";
 import pg from "pg";
 
 export interface Login {
@@ -20,7 +22,7 @@ async function isAccepted(login: Login, usesTls: boolean): Promise<boolean> {
   const client = new pg.Client({
     ...login,
     // A run would not verify the certificate either, and this connection carries no secret.
-    ssl: usesTls && { rejectUnauthorized: false },
+    ssl: usesTls && { rejectUnauthorized: false, ...keyExchangeOptions(process.env) },
     password: () => Promise.reject(new Error("a password is required")),
     connectionTimeoutMillis: timeoutMs,
   }).on("error", () => undefined);

@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import process from "node:process";
 import { codeOf, isRecord } from "@landform/diagnostics";
-import { trustedCertificates } from "@landform/http";
+import { keyExchangeOptions, trustedCertificates } from "@landform/http";
 import { isMailAddress, mailPayload } from "../runs/mail-message.js";
 import type { MailServer } from "../store/mail-server.js";
 
@@ -89,7 +89,11 @@ async function openTransport({ host, port, tls, user, password, from }: MailServ
     secure: tls === "implicit",
     requireTLS: tls === "required",
     // Where plain text would do as well, checking the certificate protects nothing, and local relays often sign their own.
-    tls: { ca: [...(await trustedCertificates(process.env))], rejectUnauthorized: tls !== "offered" },
+    tls: {
+      ca: [...(await trustedCertificates(process.env))],
+      rejectUnauthorized: tls !== "offered",
+      ...keyExchangeOptions(process.env),
+    },
     ...(user !== "" && { auth: { user, pass: password } }),
     connectionTimeout: timeoutMs,
     greetingTimeout: timeoutMs,

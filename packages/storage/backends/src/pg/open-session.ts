@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from "node:tls";
 import { messageOf } from "@landform/diagnostics";
-import { handshakeAdvice, tlsOptions } from "@landform/http";
+import { refusedHandshakeMessage, stalledHandshakeMessage, tlsOptions } from "@landform/http";
 import { Client, type ClientConfig } from "pg";
 import type { ConnectionConfig } from "./connection-settings.js";
 
@@ -65,7 +65,10 @@ async function connect(config: ConnectionConfig, onError: (client: Client) => vo
   } catch (error) {
     client.connection.stream.destroy();
     const hasStalled = isShakingHands && messageOf(error) === "timeout expired";
-    throw hasStalled ? new Error(`TLS handshake timeout ${handshakeAdvice}`, { cause: error }) : error;
+    const message = hasStalled
+      ? stalledHandshakeMessage("TLS handshake timeout", config.env)
+      : refusedHandshakeMessage(error, config.env);
+    throw message === undefined ? error : new Error(message, { cause: error });
   }
 }
 
