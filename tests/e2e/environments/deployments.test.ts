@@ -259,7 +259,8 @@ ${deployment("a", "deployment_group = deployment_group.group", `name = "${name}"
   it.each([
     { condition: 'context.plan.component_changes["component.page"].total <= local.most' },
     { condition: "context.plan.changes.add == 0", error: "fails a check of deployment_auto_approve.rule. It adds 1." },
-    { condition: "context.plan.replans == 0", error: "cannot be evaluated" },
+    { condition: "context.plan.deployment == deployment.a && length(context.warnings) == 0" },
+    { condition: "context.plan.replans == 0", error: "Unsupported attribute" },
   ])("$condition", async ({ condition, error }) => {
     const box = repository(stack("shop", checked(condition, "a")));
     await box.succeed("init -all");
@@ -286,5 +287,66 @@ ${deployment("a", "deployment_group = deployment_group.group", `name = "${name}"
     expect(box.made()).toEqual(["a"]);
     await project.apply({ review: () => true });
     expect(box.made()).toEqual([]);
+  });
+});
+
+describe("a deployment group", () => {
+  const grouped = (settings, names = ["a", "b", "c"]) =>
+    stack(
+      "shop",
+      `deployment_group "g" { ${settings} }\n${names.map((name) => deployment(name, "deployment_group = deployment_group.g")).join("")}`,
+    );
+  const failing = (files, more = "") => ({
+    ...files,
+    "page/release.tf": `
+resource "terraform_data" "release" {
+  ${more}
+  input = local_file.page.id
+  lifecycle {
+    postcondition {
+      condition     = self.output == "" || var.name != "a"
+      error_message = "Broken."
+    }
+  }
+}`,
+  });
+
+  it("stops at its failure_tolerance, also in a saved plan and in the library", async () => {
+    const box = repository(failing(grouped("failure_tolerance = 0")));
+    await box.succeed("init -all");
+    await box.succeed("plan -all -out=all.plan");
+    expect(await box.fail("apply -all all.plan")).toContain("deployment_group.g has failure_tolerance = 0");
+    expect(box.made()).toEqual(["a"]);
+    await box.succeed("destroy -all -auto-approve -refresh=false");
+    await expect((await openAll({ directory: box.directory })).apply()).rejects.toThrow("Broken.");
+    expect(box.made()).toEqual(["a"]);
+    await box.succeed("apply -all -auto-approve -root=!shop@a");
+    expect(box.made()).toEqual(["a", "b", "c"]);
+  });
+
+  it("finishes all rounds of one deployment before the next starts", async () => {
+    const box = repository(failing(grouped("failure_tolerance = 0"), "for_each = toset([local_file.page.id])"));
+    await box.succeed("init -all");
+    await box.fail("apply -all -auto-approve");
+    expect(box.made()).toEqual(["a"]);
+    await box.succeed("apply -all -auto-approve -root=!shop@a");
+    expect(box.made()).toEqual(["a", "b", "c"]);
+  });
+
+  it('with eager_plan = "off" is applied only by hand', async () => {
+    const files = grouped('eager_plan = "off"', ["a", "b"]);
+    const box = repository({ ...files, "shop/more.tfdeploy.hcl": deployment("free") });
+    await box.succeed("init -all");
+    for (const line of ["apply -all -auto-approve", "-root=shop@a apply -auto-approve"])
+      expect(await box.fail(line)).toContain('has eager_plan = "off"');
+    await expect((await openAll({ directory: box.directory })).apply()).rejects.toThrow("needs a manual start");
+    expect(box.made()).toEqual([]);
+    await box.succeed("apply -all -auto-approve -root=!shop@a -root=!shop@b");
+    await box.run(["-root=shop@a", "apply"], { input: "yes\n" });
+    expect(box.made()).toEqual(["a", "free"]);
+    await box.succeed("plan -all -out=all.plan");
+    await box.succeed("apply -all all.plan");
+    expect(box.made()).toEqual(["a", "b", "free"]);
+    await box.succeed("apply -all -auto-approve");
   });
 });

@@ -15,18 +15,33 @@ export interface Deployment {
   readonly inputPlaces: ReadonlyMap<string, SourceRange>;
   /** The checks of the deployment's group. */
   readonly checks: readonly ApprovalCheck[];
+  /** Where the group has `eager_plan = "off"`, if it does. Somebody must then start each apply. */
+  readonly manualStart?: SourceRange;
+  readonly failureTolerance?: FailureTolerance;
   /** The texts of the Stack's files. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
 }
 
+/** The `failure_tolerance` of a `deployment_group`. */
+interface FailureTolerance {
+  /** The address of the group. */
+  readonly group: string;
+  /** The number of deployments that may fail without stopping the others. */
+  readonly limit: number;
+  /** The names of all deployments in the group. */
+  readonly members: readonly string[];
+}
+
 /** A `check` of a `deployment_auto_approve` block. */
-interface ApprovalCheck {
+export interface ApprovalCheck {
   /** The address of that block. */
   readonly rule: string;
   readonly condition: Expression;
   readonly reason: Expression | undefined;
-  /** The local values and functions of the deployment files. */
+  /** The local values, deployments and functions of the deployment files. */
   readonly scope: Scope;
+  /** Removes the details of an evaluation error if they could quote a secret. */
+  readonly conceal: (error: Diagnostic) => Diagnostic;
 }
 
 /** Make the service's inputs required. A default would silently take the place of the value that the service gave. */

@@ -88,6 +88,7 @@ export async function judgeRootPlan(job: ApplyJob, root: RootPlan, evidence: Gat
   const objections = [
     ...(hasChanges(root) ? await findUnreviewedCommits(job, evidence, name, touching) : []),
     ...(hasChanges(root) ? await findStateMismatch(job, root, counted) : []),
+    ...(hasChanges(root) && root.content?.project.deployment?.manualStart ? [manualStart] : []),
     ...differences.map(describeDifference),
     ...(await findDroppedChanges(job, evidence, planned, counted, reach)),
   ];
@@ -119,6 +120,12 @@ export async function judgeRootPlan(job: ApplyJob, root: RootPlan, evidence: Gat
     directory: relative,
   };
 }
+
+/** A merge does not start such a deployment of a Terraform Stack. The approval does. */
+const manualStart: Objection = {
+  id: ["eager_plan"],
+  text: `Its deployment group has ${code('eager_plan = "off"')}, so somebody must start it`,
+};
 
 function reviewedRootsOf({ record }: PullReview, names: readonly string[], planned: RootChanges): readonly ShownRoot[] {
   const roots = record?.reviewed?.filter(({ name }) => names.includes(name)) ?? [];

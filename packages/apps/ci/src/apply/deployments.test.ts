@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from "vitest";
-import { object, repository, root } from "../testdata/repository.js";
+import { approvalIn, object, repository, root } from "../testdata/repository.js";
 
 const deployments = (dev: string) => ({
   "shop/main.tfdeploy.hcl": `
@@ -45,4 +45,36 @@ it("pull requests create and destroy the deployments of a Terraform Stack, and a
   repo.merge(2);
   expect(await repo.apply()).toMatchObject({ result: true });
   expect([repo.inputs("dev"), repo.inputs("prod")]).toEqual([{}, { x: "one" }]);
+});
+
+const grouped = (settings: string) => ({
+  "shop/main.tfdeploy.hcl": `
+deployment "dev" { deployment_group = deployment_group.all }
+deployment "prod" { deployment_group = deployment_group.all }
+deployment_group "all" { ${settings} }`,
+});
+
+async function merged(files: Record<string, string>) {
+  const repo = repository(root("kept"));
+  await repo.seed();
+  expect(await repo.plan(repo.open({ ...stack, ...files }))).toMatchObject({ result: true });
+  repo.merge(1);
+  return repo;
+}
+
+it('a merge does not start a group with eager_plan = "off", but an approval does', async () => {
+  const repo = await merged(grouped('eager_plan = "off"'));
+  const { result, log } = await repo.apply();
+  expect([result, repo.inputs("dev"), repo.inputs("prod")]).toEqual([false, {}, {}]);
+  expect(repo.result(1)).toContain('eager_plan = "off"');
+  expect(await repo.apply({ approvals: [approvalIn(log)] })).toMatchObject({ result: true });
+  expect([repo.inputs("dev"), repo.inputs("prod")]).toEqual([{ x: "one" }, { x: "one" }]);
+});
+
+it("a merge stops at a group's failure_tolerance", async () => {
+  const failing = 'resource "terraform_data" "release" {\n  provisioner "local-exec" { command = "exit 1" }\n}';
+  const repo = await merged({ ...grouped("failure_tolerance = 0"), "shop/site/release.tf": failing });
+  expect(await repo.apply()).toMatchObject({ result: false });
+  expect(repo.inputs("prod")).toEqual({});
+  expect(repo.result(1)).toContain("has failure");
 });

@@ -31,7 +31,7 @@ export function addComponents(
     const existing = draft.moduleCalls.get(call.name);
     const forEach: Expression = { kind: "literal", value: objectValue(new Map()), range: call.range };
     if (existing === undefined) draft.moduleCalls.set(call.name, { ...call, forEach });
-    else for (const check of [checkSameSource, checkSameProviders]) check(call, existing, diags);
+    else for (const check of [checkSameModule, checkSameProviders]) check(call, existing, diags);
   }
   for (const { call } of [...components, ...removals]) {
     for (const { inParent } of call.providers ?? []) checkProviderRef(inParent, draft, diags);
@@ -60,14 +60,18 @@ function componentsUsedBy({ call, expressions }: ComponentBlock, draft: ModuleDr
 }
 
 /** All instances share one call, so the `prevent_destroy` of another module would not be seen. */
-function checkSameSource(call: ModuleCallBlock, existing: ModuleCallBlock, diags: DiagnosticSink): void {
-  const [own, other] = [call, existing].map(
-    ({ source }) => source && evaluate(source.expression, undefined, new DiagnosticList()),
-  );
-  if (own === undefined || other === undefined || rawEquals(own, other)) return;
-  const detail = `The block at ${formatRange(existing.range)} has another source for component.${call.name}. landform uses one module for all instances of a component, so give both blocks the same source.`;
-  const subject = call.source?.expression.range ?? call.range;
-  diags.add({ severity: "error", summary: "Different sources for one component", detail, subject });
+function checkSameModule(call: ModuleCallBlock, existing: ModuleCallBlock, diags: DiagnosticSink): void {
+  for (const name of ["source", "version"] as const) {
+    const given = call[name]?.expression;
+    if (given === undefined || isSameConstant(given, existing[name]?.expression)) continue;
+    const detail = `The block at ${formatRange(existing.range)} has another ${name} for component.${call.name}. landform uses one module for all instances of a component, so give both blocks the same ${name}.`;
+    diags.add({ severity: "error", summary: `Different ${name}s for one component`, detail, subject: given.range });
+  }
+}
+
+function isSameConstant(one: Expression, other: Expression | undefined): boolean {
+  const constantOf = (expression: Expression) => evaluate(expression, undefined, new DiagnosticList());
+  return other !== undefined && rawEquals(constantOf(one), constantOf(other));
 }
 
 /** The call's providers delete a removed instance, and another one may be for another account. Their keys may differ. */

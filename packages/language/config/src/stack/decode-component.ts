@@ -40,15 +40,15 @@ const callArguments = [
   { name: "for_each" },
   { name: "providers" },
 ];
-const componentSchema: BodySchema = {
+export const componentSchema: BodySchema = {
   attributes: [...callArguments, { name: "inputs" }, { name: "depends_on" }],
   blocks: [],
 };
-const removedSchema: BodySchema = {
+export const removedSchema: BodySchema = {
   attributes: [...callArguments, { name: "from", required: true }],
   blocks: [{ type: "lifecycle", labels: [] }],
 };
-const lifecycleSchema: BodySchema = { attributes: [{ name: "destroy" }], blocks: [] };
+export const lifecycleSchema: BodySchema = { attributes: [{ name: "destroy" }], blocks: [] };
 
 export function decodeComponent(block: Block, context: DecodeContext, diags: DiagnosticSink): ComponentBlock {
   const content = contentOf(block.body, componentSchema, diags);

@@ -1,5 +1,6 @@
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import {
+  type Attribute,
   type Block,
   type Body,
   type BodySchema,
@@ -7,6 +8,7 @@ import {
   type Expression,
   functionCallsIn,
   partialContentOf,
+  traversalOf,
 } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { type DecodedFile, emptyFile } from "../decode/decode-file.js";
@@ -33,7 +35,7 @@ export interface StackFile {
   readonly expressions: readonly Expression[];
 }
 
-const fileSchema: BodySchema = {
+export const fileSchema: BodySchema = {
   attributes: [{ name: "language" }],
   blocks: [
     { type: "required_providers", labels: [] },
@@ -48,7 +50,8 @@ const fileSchema: BodySchema = {
 };
 
 export function decodeStackFile(body: Body, context: DecodeContext, diags: DiagnosticSink): StackFile {
-  const { blocks } = contentOf(body, fileSchema, diags);
+  const { attributes, blocks } = contentOf(body, fileSchema, diags);
+  checkEdition(attributes.get("language"), diags);
   const decodeAll = <Decoded>(type: string, decode: (block: Block) => Decoded | undefined): readonly Decoded[] =>
     blocks.filter((block) => block.type === type).flatMap((block) => decode(block) ?? []);
   for (const problem of decodeAll("stack", embeddedStack)) diags.add(problem);
@@ -73,12 +76,23 @@ export function decodeStackFile(body: Body, context: DecodeContext, diags: Diagn
   };
 }
 
+function checkEdition(language: Attribute | undefined, diags: DiagnosticSink): void {
+  if (language === undefined) return;
+  const keyword = traversalOf(language.expression);
+  if (keyword?.root === "TFStack2023" && keyword.steps.length === 0) return;
+  const detail = "Stacks have only one edition. Write language = TFStack2023, or remove the argument.";
+  diags.add({ severity: "error", summary: "Invalid language edition", detail, subject: language.expression.range });
+}
+
 function embeddedStack({ labels, headerRange: subject }: Block): Diagnostic {
   const detail = `landform does not run embedded Stacks. Declare the components and providers of "${labels[0]}" in this Stack, or deploy it as a Stack of its own.`;
   return { severity: "error", summary: '"stack" blocks are not supported', detail, subject };
 }
 
-const providerSchema: BodySchema = { attributes: [{ name: "for_each" }], blocks: [{ type: "config", labels: [] }] };
+export const providerSchema: BodySchema = {
+  attributes: [{ name: "for_each" }],
+  blocks: [{ type: "config", labels: [] }],
+};
 
 function decodeStackProvider(block: Block, diags: DiagnosticSink): ProviderBlock | undefined {
   const { attributes, blocks } = contentOf(block.body, providerSchema, diags);

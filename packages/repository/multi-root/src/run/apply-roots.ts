@@ -7,6 +7,7 @@ import { isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { hasStopped, type RootOutcome } from "./apply-root.js";
 import { applyRound, type RootsProgress } from "./apply-round.js";
 import { checkPolicies } from "./check-roots.js";
+import { FailureTolerances, hasFailureTolerance } from "./failure-tolerances.js";
 
 export interface RootsResult {
   /** "refused": a plan failed, or a policy or reviewer rejected it, so that its round changed nothing. */
@@ -42,7 +43,8 @@ export interface RootsReview {
 export async function applyRoots(first: RootsPlan, review: RootsReview, run: RootsRun): Promise<RootsResult> {
   const outcomes = new Map<string, RootOutcome>();
   const applied: RootPlan[] = [];
-  const options = { canPlanAgain: review.replan !== undefined, onProgress: review.onProgress };
+  const tolerances = new FailureTolerances();
+  const options = { canPlanAgain: review.replan !== undefined, onProgress: review.onProgress, tolerances };
   const { watch = (_, work) => work() } = review;
   let status: RootsResult["status"] = "complete";
   const end = (final: RootsResult["status"]) => {
@@ -53,6 +55,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
     async apply(plan, round) {
       const approved = await reviewRound(plan, round, review, run);
       if (approved === undefined) return end("refused");
+      tolerances.recordPlans(plan.roots);
       const { outcomes: ended, postponed } = await watch(approved.roots, () => applyRound(approved, options, run));
       for (const outcome of ended) {
         const earlier = outcomes.get(outcome.name)?.counts ?? [];
@@ -66,7 +69,11 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
       if (waiting.length === 0) return end(hasFailed ? "failed" : "complete");
       if (review.replan === undefined) return end(hasFailed ? "failed" : "waiting");
       applied.push(...waiting.filter(({ name }) => !postponed.has(name)));
-      return { waiting, isRetry: ended.some(({ isRetried }) => isRetried) };
+      // A deployment whose turn comes next will have the same deferred changes then, which is no lack of progress.
+      const passesTurn =
+        waiting.length < approved.roots.length &&
+        waiting.some((root) => postponed.has(root.name) && hasFailureTolerance(root));
+      return { waiting, isRetry: passesTurn || ended.some(({ isRetried }) => isRetried) };
     },
     next(waiting) {
       invariant(review.replan !== undefined, "roots wait only if they can be planned again");
@@ -109,11 +116,11 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
   return value && plan;
 }
 
-/** Report the auto-approval checks of Terraform Stacks that the plan fails. */
+/** Report the deployments of Terraform Stacks that may not be applied without a review. */
 async function passesApprovalChecks({ roots }: RootsPlan, run: RootsRun): Promise<boolean> {
   let passes = true;
-  for (const { name, content } of roots) {
-    const errors = content?.project.deployment ? await guardAutoApproval(content) : [];
+  for (const { name, content, warnings = [] } of roots) {
+    const errors = content ? await guardAutoApproval(content, warnings) : [];
     if (errors.length > 0) run.report(name, errors, content?.project.lookup);
     passes &&= errors.length === 0;
   }

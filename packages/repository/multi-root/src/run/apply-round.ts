@@ -5,6 +5,7 @@ import type { RootsRun } from "../root.js";
 import { hasChanges, hasWork, isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
 import { outputsOfPlan } from "../units/unit-runs.js";
 import { appliedOutputs, applyRoot, hasStopped, type RootOutcome } from "./apply-root.js";
+import type { FailureTolerances } from "./failure-tolerances.js";
 import { walkRoots } from "./walk-roots.js";
 
 /** A progress event: a root with changes has started or finished its apply. The counts cover the current round. */
@@ -19,6 +20,7 @@ export interface RootsProgress {
 
 interface RoundOptions {
   readonly canPlanAgain: boolean;
+  readonly tolerances: FailureTolerances;
   readonly onProgress: ((progress: RootsProgress) => void) | undefined;
 }
 
@@ -35,11 +37,17 @@ interface Round {
 }
 
 /** Move objects between states, then apply the roots in dependency order, each holding only its own lock. */
-export async function applyRound(plan: RootsPlan, { canPlanAgain, onProgress }: RoundOptions, run: RootsRun) {
+export async function applyRound(
+  plan: RootsPlan,
+  { canPlanAgain, onProgress, tolerances }: RoundOptions,
+  run: RootsRun,
+) {
   const track = trackProgress(plan, onProgress);
   const versions = await moveObjectsBetweenStates(plan.roots, run);
   const round: Round = { plan, run, hasMoved: versions !== undefined, acting: new Set(), postponed: new Set() };
-  const outcomes = await walkInApplyOrder(round, async (root, ended) => {
+  const { roots, waitsFor } = applyOrder(plan);
+  tolerances.startRound(roots, waitsFor);
+  const outcomes = await walkRoots<RootPlan, RootOutcome>(roots, waitsFor, run.rootParallelism, async (root, ended) => {
     const { name, paused } = root;
     if (isUnplanned(root)) return { name, status: "failed", counts: [] };
     const before = run.continuesAfterFailure ? ended.filter((each) => !hasStopped(each)) : ended;
@@ -48,28 +56,30 @@ export async function applyRound(plan: RootsPlan, { canPlanAgain, onProgress }: 
     const outdated = followsAction(root, before, round) && (await outdatedPlanWarning(root, before, plan));
     if (paused === undefined) return { name, status: "waiting", counts: [] };
     if (outdated) run.report(name, [outdated]);
-    if (outdated || mustWaitForOthers(root, ended, round)) {
-      round.postponed.add(name);
-      return track(name, { name, status: "waiting", counts: [] });
-    }
-    track(name, undefined);
-    run.onStage?.(name, "started");
-    const outcome = await applyRoot(root, paused, { version: versions?.get(name), canPlanAgain }, before, run);
-    recordApply(outcome, round);
-    return track(name, outcome);
+    const apply = async (): Promise<RootOutcome> => {
+      // The run may have stopped while the root waited for its turn.
+      const stopped = skipAfterFailure(root, before, round);
+      if (stopped) return stopped;
+      track(name, undefined);
+      run.onStage?.(name, "started");
+      const applied = await applyRoot(root, paused, { version: versions?.get(name), canPlanAgain }, before, run);
+      recordApply(applied, round);
+      return applied;
+    };
+    const outcome =
+      outdated || mustWaitForOthers(root, ended, round) ? undefined : await tolerances.inTurn(root, apply, run);
+    if (outcome === undefined) round.postponed.add(name);
+    return track(name, outcome ?? { name, status: "waiting", counts: [] });
   });
   return { outcomes, postponed: round.postponed };
 }
 
-/** Visit each root after its dependencies, or in a destroy after its dependents. */
-function walkInApplyOrder(
-  { plan: { mode, roots }, run }: Round,
-  visit: (root: RootPlan, ended: readonly RootOutcome[]) => Promise<RootOutcome>,
-): Promise<readonly RootOutcome[]> {
-  if (mode !== "destroy") return walkRoots(roots, ({ dependsOn }) => dependsOn, run.rootParallelism, visit);
-  const dependents = ({ name }: RootPlan) =>
+/** Each root comes after its dependencies, or in a destroy after its dependents. */
+function applyOrder({ mode, roots }: RootsPlan) {
+  if (mode !== "destroy") return { roots, waitsFor: ({ dependsOn }: RootPlan) => dependsOn };
+  const waitsFor = ({ name }: RootPlan) =>
     roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
-  return walkRoots([...roots].reverse(), dependents, run.rootParallelism, visit);
+  return { roots: roots.toReversed(), waitsFor };
 }
 
 /** The outcome of a root that cannot start after an interrupt, a failed move or a failed root, or else undefined. */

@@ -26,12 +26,13 @@ const changes = [
 ];
 
 /** Each check is a condition, or a condition and a reason. */
-function guard(checks, { scope = { variables }, ...plan } = {}) {
+function guard(checks, { scope = { variables }, manualStart, ...plan } = {}) {
   const decoded = checks.map(([condition, reason]) => ({
     rule: "deployment_auto_approve.safe",
     condition: expression(condition),
     reason: reason && expression(reason),
     scope,
+    conceal: (error) => error,
   }));
   const root = { module: { moduleCalls: new Map(["web", "db", "idle"].map((name) => [name, {}])) } };
   const empty = {
@@ -41,8 +42,10 @@ function guard(checks, { scope = { variables }, ...plan } = {}) {
     priorState: emptyState,
     previousRunState: emptyState,
   };
-  const project = { root, deployment: { name: "prod", checks: decoded } };
-  return guardAutoApproval({ project, plan: { mode: "normal", changes, ...empty, ...plan } });
+  const project = { root, deployment: { name: "prod", checks: decoded, manualStart } };
+  return guardAutoApproval({ project, plan: { mode: "normal", changes, ...empty, ...plan } }, [
+    { severity: "warning", summary: "Deprecated", detail: "Use another." },
+  ]);
 }
 
 const counts = (given) => {
@@ -53,6 +56,8 @@ const ofComponent = (name) => `context.plan.component_changes[${JSON.stringify(`
 
 it.each([
   "yes",
+  "[for each in context.errors : each] == []",
+  '[for each in context.warnings : "${each.summary}: ${each.detail}"] == ["Deprecated: Use another."]',
   'context.operation == "plan" && context.success && context.plan.applyable',
   'context.plan.mode == "normal" && context.plan.deployment.deployment_name == "prod"',
   `context.plan.changes == ${counts({ add: 2, change: 1, remove: 1, forget: 1, import: 1, move: 1, total: 7 })}`,
@@ -84,6 +89,21 @@ it.each([
   ]);
 });
 
+it.each([
+  [["context.plan.replans == 0"], /^Unsupported attribute: .*"replans"/],
+  [["false", "context.cost"], /^Unsupported attribute: .*"cost"/],
+  [["secret"], /^Invalid condition: It must be true or false/],
+])("shows why the check %j cannot be evaluated", async (check, want) => {
+  const [{ detail }] = await guard([check]);
+  expect(detail.split("\n\n")[1]).toMatch(want);
+});
+
+it('refuses a plan with changes if the group has eager_plan = "off"', async () => {
+  const manualStart = expression("off").range;
+  expect(await guard([["true"]], { manualStart })).toMatchObject([{ summary: "Deployment needs a manual start" }]);
+  expect(await guard([], { manualStart, changes: [] })).toEqual([]);
+});
+
 it("evaluates a check in a file without local values", async () => {
   expect(await guard([["context.success"]], { scope: {} })).toEqual([]);
 });
@@ -91,5 +111,5 @@ it("evaluates a check in a file without local values", async () => {
 it("has nothing to refuse without changes, without checks, or outside a Stack", async () => {
   expect(await guard([["false"]], { changes: [] })).toEqual([]);
   expect(await guard([])).toEqual([]);
-  expect(await guardAutoApproval({ project: {} })).toEqual([]);
+  expect(await guardAutoApproval({ project: {} }, [])).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { concealSecrets } from "@landform/plan";
 import { operationCanceled } from "../cancellation.js";
 import { readMarksInto } from "../marks/keep-marks.js";
@@ -38,7 +38,7 @@ export function runPlan(request: PlanRequest, given: RunHooks): Promise<RunResul
     if (planned.value !== undefined) await findUnreadSecrets(request.project, planned.value);
     const run = await checkPlan(request, hooks, planned);
     if (run.kind !== "paused") return run;
-    if (goal !== "plan") return reviewAndApply(request, hooks, session, markLastRound(run.plan));
+    if (goal !== "plan") return reviewAndApply(request, hooks, session, markLastRound(run.plan), planned.diagnostics);
     for (const refusal of guardRecoveryTaints(run.plan, session.manager, request.project.dialect))
       hooks.report([{ ...refusal, severity: "warning" }], "plan");
     return run;
@@ -98,6 +98,7 @@ async function reviewAndApply(
   hooks: RunHooks,
   session: StateSession,
   plan: ProjectPlan,
+  planDiagnostics: readonly Diagnostic[] = [],
 ): Promise<RunResult> {
   const { goal, project, signal } = request;
   // Nobody is asked to approve a plan that the apply would refuse.
@@ -107,7 +108,7 @@ async function reviewAndApply(
       : [
           ...guardRecoveryTaints(plan, session.manager, project.dialect),
           ...(hooks.isAutoApproved && request.earlierPlan === undefined
-            ? await guardAutoApproval({ project, plan })
+            ? await guardAutoApproval({ project, plan }, planDiagnostics)
             : []),
           ...(hooks.allowUnknownCreates === true ? [] : await guardUnknownCreates(plan, session, project)),
         ];

@@ -6,13 +6,12 @@ import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange 
 import {
   type Attribute,
   type Block,
+  type BodySchema,
   contentOf,
   evaluate,
   isValidIdentifier,
   type Scope,
   sourceLookup,
-  staticList,
-  traversalOf,
 } from "@landform/hcl";
 import type { Deployment } from "@landform/project";
 import { rootError } from "../../root.js";
@@ -20,6 +19,7 @@ import { isMapOrObject, isTrue } from "../literal-values.js";
 import type { ModuleScanner } from "../module-scanner.js";
 import { createScopeFactory, evaluateLocals } from "../roots-file.js";
 import { type DeploymentFiles, readDeploymentFiles } from "./deployment-files.js";
+import { decodeGroups, type GroupSettings } from "./deployment-groups.js";
 import { unmarkedVariableErrors, withoutSecretValues } from "./secret-inputs.js";
 import { isServiceAddress, missingServiceInput, serviceValues } from "./service-inputs.js";
 
@@ -40,11 +40,10 @@ export interface StackDeployments {
   readonly sources: ReadonlyMap<string, Uint8Array>;
 }
 
-const optional = (...names: readonly string[]) => ({ attributes: names.map((name) => ({ name })), blocks: [] });
-const deploymentSchema = optional("inputs", "destroy", "deployment_group", "import");
-const groupSchema = optional("auto_approve_checks", "eager_plan", "failure_tolerance");
-const ruleSchema = { attributes: [], blocks: [{ type: "check", labels: [] }] };
-const checkSchema = { attributes: [{ name: "condition", required: true }, { name: "reason" }], blocks: [] };
+export const deploymentSchema: BodySchema = {
+  attributes: [{ name: "inputs" }, { name: "destroy" }, { name: "deployment_group" }, { name: "import" }],
+  blocks: [],
+};
 
 /** Read the deployments of the Terraform Stack that is called `name`. Diagnostics name its directory as `spelled`. */
 export function readDeployments(
@@ -64,10 +63,16 @@ export function readDeployments(
   const locals = evaluateLocals(files.locals, scopeWith, diags, ({ expression }, own) =>
     evaluate(expression, own, diags),
   );
-  const stack = { ...files, name, scope: scopeWith({ local: objectValue(locals) }) };
-  const deployments = [...files.blocks.values()]
+  const scope = scopeWith({ local: objectValue(locals) });
+  const declared = [...files.blocks.values()]
     .filter(({ type }) => type === "deployment")
-    .map((block) => decodeDeployment(block, stack, diags));
+    .map((block) => ({ block, attributes: contentOf(block.body, deploymentSchema, diags).attributes }));
+  const references = new Map(
+    declared.map(({ block, attributes }) => [block.labels[0] ?? "", attributes.get("deployment_group")]),
+  );
+  const groups = decodeGroups(references, files, scope, diags);
+  const stack = { ...files, name, scope, groups };
+  const deployments = declared.map(({ block, attributes }) => decodeDeployment(block, attributes, stack, diags));
   if (deployments.length === 0 && !diags.hasErrors) {
     const detail = `The Terraform Stack ${name} has no deployment block, so no command runs there. Any states that it had are left as they are.`;
     diags.add({ severity: "warning", summary: "Root has no environments", detail });
@@ -80,11 +85,17 @@ export function readDeployments(
 interface Stack extends DeploymentFiles {
   readonly name: string;
   readonly scope: Scope;
+  /** By the names of the deployments that are in a group. */
+  readonly groups: ReadonlyMap<string, GroupSettings>;
 }
 
-function decodeDeployment(block: Block, stack: Stack, diags: DiagnosticSink): DeclaredDeployment {
+function decodeDeployment(
+  block: Block,
+  attributes: ReadonlyMap<string, Attribute>,
+  stack: Stack,
+  diags: DiagnosticSink,
+): DeclaredDeployment {
   const [name = ""] = block.labels;
-  const { attributes } = contentOf(block.body, deploymentSchema, diags);
   const inputsArgument = attributes.get("inputs");
   const imports = attributes.get("import");
   const importAdvice =
@@ -94,7 +105,7 @@ function decodeDeployment(block: Block, stack: Stack, diags: DiagnosticSink): De
     ...decodeInputs(inputsArgument, `${stack.name}@${name}`, stack, diags),
     inputsArgument,
     destroys: isTrue(attributes.get("destroy"), stack.scope, diags),
-    checks: checksOfGroup(attributes.get("deployment_group"), stack, diags),
+    ...(stack.groups.get(name) ?? { checks: [] }),
     problems: isTrue(imports, stack.scope, diags)
       ? [rootError("Unsupported import of a deployment", importAdvice, imports?.range)]
       : [],
@@ -146,38 +157,4 @@ function decodeInputs(
     else diags.add(rootError("Invalid inputs of a deployment", `"${variable}" must be the same in every run.`, range));
   }
   return found;
-}
-
-function checksOfGroup(reference: Attribute | undefined, stack: Stack, diags: DiagnosticSink): Deployment["checks"] {
-  const rules = blocksNamedBy(reference, "deployment_group", stack, diags).flatMap(({ body }) => {
-    const listed = contentOf(body, groupSchema, diags).attributes.get("auto_approve_checks");
-    return blocksNamedBy(listed, "deployment_auto_approve", stack, diags);
-  });
-  return rules.flatMap(({ type, labels: [label], body }) =>
-    contentOf(body, ruleSchema, diags).blocks.flatMap((check) => {
-      const { attributes } = contentOf(check.body, checkSchema, diags);
-      const condition = attributes.get("condition")?.expression;
-      const reason = attributes.get("reason")?.expression;
-      return condition ? { rule: `${type}.${label}`, condition, reason, scope: stack.scope } : [];
-    }),
-  );
-}
-
-/** The blocks that an argument names, with one reference or a list of them. Anything else is an error, so no check is lost. */
-function blocksNamedBy(
-  argument: Attribute | undefined,
-  type: string,
-  { blocks }: Stack,
-  diags: DiagnosticSink,
-): readonly Block[] {
-  if (argument === undefined) return [];
-  const { expression } = argument;
-  return (staticList(expression) ?? [expression]).flatMap((item) => {
-    const { root, steps: [step, ...others] = [] } = traversalOf(item) ?? {};
-    const isReference = root === type && step?.kind === "attribute" && others.length === 0;
-    const block = isReference ? blocks.get(`${type}.${step.name}`) : undefined;
-    const detail = `"${argument.name}" must refer to a declared block directly, as in ${type}.NAME.`;
-    if (block === undefined) diags.add(rootError(`Invalid reference to a ${type}`, detail, item.range));
-    return block ?? [];
-  });
 }
