@@ -57,7 +57,8 @@ deployment_group "all" { ${settings} }`,
 async function merged(files: Record<string, string>) {
   const repo = repository(root("kept"));
   await repo.seed();
-  expect(await repo.plan(repo.open({ ...stack, ...files }))).toMatchObject({ result: true });
+  const { result, log } = await repo.plan(repo.open({ ...stack, ...files }));
+  expect(result, log).toBe(true);
   repo.merge(1);
   return repo;
 }
@@ -72,9 +73,16 @@ it('a merge does not start a group with eager_plan = "off", but an approval does
 });
 
 it("a merge stops at a group's failure_tolerance", async () => {
-  const failing = 'resource "terraform_data" "release" {\n  provisioner "local-exec" { command = "exit 1" }\n}';
+  const failing = `resource "terraform_data" "release" {
+  lifecycle {
+    postcondition {
+      condition     = self.id == ""
+      error_message = "Broken."
+    }
+  }
+}`;
   const repo = await merged({ ...grouped("failure_tolerance = 0"), "shop/site/release.tf": failing });
   expect(await repo.apply()).toMatchObject({ result: false });
   expect(repo.inputs("prod")).toEqual({});
-  expect(repo.result(1)).toContain("has failure");
+  expect(repo.result(1)).toContain("| `shop@prod` | 2 | 0 | 0 | skipped |");
 });
