@@ -16,9 +16,9 @@ import { mergeEnvironments } from "@landform/system";
 import { stageOfWorkspace } from "../find/find-stage.js";
 import { recordWorkspace } from "../link/record-workspace.js";
 import type { Root } from "../root.js";
+import { foreignFileErrors } from "../select/variable-files.js";
 import { stateLocationOf } from "../state-location-of.js";
 import { declaredEnvironmentsIn, type SelectedEnvironment } from "./open-environment.js";
-import { foreignFileErrors } from "./variable-files.js";
 
 /** What all projects of a command share, such as the dialect. */
 type Shared = Pick<ProjectOptions, "dialect" | "providers" | "cliConfig" | "log">;

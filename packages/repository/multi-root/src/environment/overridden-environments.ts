@@ -8,7 +8,7 @@ import { abbreviatedNameList, RootNaming, selectedWorkspace } from "@landform/re
 import { openUninitialized } from "@landform/repository/states";
 import { isWithin, mergeEnvironments, realPath } from "@landform/system";
 import type { Root } from "../root.js";
-import { type Environment, environmentAt, environmentsOf } from "./variable-files.js";
+import { type Environment, environmentAt, environmentsOf } from "../select/variable-files.js";
 
 /** What the process environment adds to a command. */
 export interface Overrides {

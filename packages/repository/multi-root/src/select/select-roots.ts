@@ -3,7 +3,6 @@ import { type Diagnostic, hasErrors, type SourceLookup } from "@landform/diagnos
 import { sharedStateErrors, sharedStateWarnings } from "@landform/repository/picture";
 import { abbreviatedNameList } from "@landform/repository/roots";
 import type { AffectedRoots } from "../changes/affected-roots.js";
-import { foreignFileErrors } from "../environment/variable-files.js";
 import type { LinkedRoot, LinkedRoots } from "../link/link-roots.js";
 import type { Purpose } from "../link/load-root.js";
 import { RootLoader } from "../link/root-loader.js";
@@ -14,6 +13,7 @@ import { dependenciesOfRoots, dependentsOfRoots } from "./related-roots.js";
 import { addressErrorsInRoot, isTargeted, rootNameProblems } from "./root-addresses.js";
 import { cycleErrors, inDependencyOrder } from "./root-conflicts.js";
 import { sharedDirectoryErrors } from "./shared-programs.js";
+import { foreignFileErrors } from "./variable-files.js";
 
 export type { RootSelection };
 
