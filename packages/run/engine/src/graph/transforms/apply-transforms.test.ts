@@ -65,6 +65,13 @@ describe("steps that make the graph of an apply", () => {
       dialect: terraform,
     },
     {
+      name: "connectDestroys: update a dependency",
+      step: connectDestroys,
+      before: [addChanges],
+      state: object("a", "value = 1") + object("b", "value = test_object.a.id"),
+      config: object("a", "value = 2"),
+    },
+    {
       name: "connectDestroys: replace both",
       step: connectDestroys,
       before: [addChanges],
