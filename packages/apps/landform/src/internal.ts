@@ -9,6 +9,7 @@ export {
   addressesLeftToReplace,
   announcePlan,
   chooseDialect,
+  declaredOptions,
   discardInKept,
   type ExtraFlags,
   type FlagCommand,

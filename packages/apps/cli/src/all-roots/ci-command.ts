@@ -5,6 +5,13 @@ import { DiagnosticList, escapeLine } from "@landform/diagnostics";
 import { connectForge, forgeFromEnvironment } from "@landform/forge";
 import { defaultRootParallelism, openRoots, type RootsOptions, rootError } from "@landform/multi-root";
 import {
+  applyRequestFlags,
+  declaredOptions,
+  type OptionDeclaration,
+  planRequestFlags,
+  requestOptions,
+} from "@landform/project";
+import {
   type FlagSet,
   type FlagValues,
   flag,
@@ -15,6 +22,7 @@ import {
 } from "@landform/system";
 import { environmentArguments } from "../arguments/environment-arguments.js";
 import type { OptionHelp, Usage } from "../arguments/help.js";
+import { declaredFlagNames, requestHelp } from "../arguments/request-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
@@ -31,8 +39,6 @@ const ciFlags = {
   repository: flag.string(),
   name: flag.string(),
   "root-parallelism": flag.integer(defaultRootParallelism),
-  parallelism: flag.integer(10),
-  timings: flag.bool(),
   var: flag.list(),
   "var-file": flag.list(),
   "lock-timeout": flag.duration(5 * 60_000),
@@ -43,6 +49,9 @@ const ciFlags = {
 
 /** Only some of the commands accept these. */
 const optionalFlags = { pull: flag.string(), branch: flag.string(), policy: flag.list() };
+
+/** The other declared options would make an apply differ from what a pull request has shown. */
+const isCiOption = ({ step }: OptionDeclaration): boolean => step === "both";
 
 const ciOptions: readonly OptionHelp[] = [
   {
@@ -56,7 +65,6 @@ const ciOptions: readonly OptionHelp[] = [
     text: "Tells the comments and statuses of several pipelines apart. Defaults to this directory's path in the repository.",
   },
   ...commonOptions.filter((option) => /^-(?:var|(?:root-)?parallelism)/.test(option.flag)),
-  { flag: "-timings", text: "End the job's log with where the time of each plan and apply went." },
   { flag: "-lock-timeout=5m", text: "How long ci apply retries if a state is locked. Plans take no lock." },
 ];
 
@@ -75,9 +83,11 @@ export interface CiCommand<Flags extends FlagSet> extends Usage {
 /** A command that parses the common flags, connects to the forge and handles interrupts before it calls `definition.run`. */
 export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): Command {
   const { synopsis, summary, description, takes, runs } = definition;
-  const usage = { synopsis, summary, description, options: [...definition.options, ...ciOptions] };
+  const declaredHelp = requestHelp(runs, (option) => isCiOption(option) && option.name !== "parallelism");
+  const usage = { synopsis, summary, description, options: [...definition.options, ...ciOptions, ...declaredHelp] };
   const specs = {
     ...ciFlags,
+    ...declaredFlags(runs),
     ...Object.fromEntries(takes.map((name) => [name, optionalFlags[name]])),
     ...definition.flags,
   };
@@ -92,7 +102,8 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
       if (parsed.error !== undefined || parsed.args.length > 0)
         return usageError(outer, usage, parsed.error ?? "This command takes no arguments.");
       const flags = valuesOf({ ...ciFlags, ...optionalFlags }, ordered);
-      if (flags.parallelism < 1 || flags["root-parallelism"] < 1)
+      const options = declaredOptions(requestOptions(valuesOf(applyRequestFlags, ordered)), ["both"]);
+      if ((options.parallelism ?? 1) < 1 || flags["root-parallelism"] < 1)
         return reportError(outer, "Invalid argument", "-parallelism and -root-parallelism must be at least 1.");
       const variables = variableOptions(ordered, {});
       const diags = new DiagnosticList();
@@ -109,10 +120,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
         // A plan only reads, so that it works with credentials that cannot write.
         lock: runs === "apply" && flags.lock,
         lockTimeoutMs: flags["lock-timeout"],
-        options: {
-          ...(ordered.some(({ name }) => name === "parallelism") && { parallelism: flags.parallelism }),
-          ...(flags.timings && { timings: true }),
-        },
+        options,
         rootParallelism: flags["root-parallelism"],
       };
       const view = { context, run, say: context.terminal.out, args: [] };
@@ -134,9 +142,9 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           policies: flags.policy,
           run,
           openRoots: async (own, downloads) => {
-            const options = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
+            const here = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
             const opening = { downloads, onDemand: onDemandIn(context), selection: { patterns: [] } };
-            const opened = await openCiRoots({ ...options, ...opening });
+            const opened = await openCiRoots({ ...here, ...opening });
             const job = { set: opened.value, selection, run };
             if (!hasOpened) await showOverridesOfRoots(context, ["init", runs], job, backendConfig.length);
             hasOpened = true;
@@ -155,25 +163,37 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
   };
 }
 
+function declaredFlags(command: "plan" | "apply"): FlagSet {
+  const all = Object.entries(command === "plan" ? planRequestFlags : applyRequestFlags);
+  return Object.fromEntries(all.filter(([name]) => declaredFlagNames(isCiOption).includes(name)));
+}
+
 /** Options about output and prompts, and those that ask for what a job does anyway. */
 const withoutEffect =
   /^--?(?:no-color|compact-warnings|concise|input|auto-approve|detailed-exitcode|json|out|reconfigure|(?:lock|refresh|backend|get)(?:=true)?$)(?:=|$)/;
 
 /** What `TF_CLI_ARGS_init` and the variable of `command` set for a whole pipeline, or why that cannot be honoured. */
-function presetFlags(command: string, { env }: CommandContext): readonly OrderedFlag[] | string {
-  const honoured = { init: ["backend-config"], [command]: ["policy", "var", "var-file", "parallelism", "timings"] };
+function presetFlags(command: "plan" | "apply", { env }: CommandContext): readonly OrderedFlag[] | string {
+  const declared = declaredFlags(command);
+  const honoured = { init: ["backend-config"], [command]: ["policy", "var", "var-file", ...Object.keys(declared)] };
   const flags: OrderedFlag[] = [];
   for (const [name, names] of Object.entries(honoured)) {
     const added = environmentArguments([name], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));
     if ("error" in added) return added.error;
     // `takeFlags` expects a value.
-    const words = added.words.map((word) => word.replace(/^--?timings$/, "$&=true"));
+    const words = added.words.map((word) =>
+      declared[/^--?(.*)/.exec(word)?.[1] ?? ""]?.boolean ? `${word}=true` : word,
+    );
     const { taken, rest } = takeFlags(words, [...names, "lock-timeout"]);
     const isKnown = (word: string): boolean =>
       withoutEffect.test(word) || (name !== "apply" && /^--?lock=false$/.test(word));
     const other = rest.find((word) => word.startsWith("-") && !isKnown(word));
     if (other !== undefined)
       return `TF_CLI_ARGS_${name} has ${other.replace(/=.*/s, "")}, which the ci commands do not support. Unset it for this job.`;
+    const specs = { ...ciFlags, ...declared };
+    const checked = taken.filter((each) => each.name in specs).map((each) => `-${each.name}=${each.value}`);
+    const { refused } = parseFlags(checked, specs);
+    if (refused !== undefined) return `The value of -${refused} in TF_CLI_ARGS_${name} is not valid. Correct it.`;
     flags.push(...taken);
   }
   return flags;

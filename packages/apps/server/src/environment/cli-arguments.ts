@@ -1,7 +1,7 @@
 import { parsePattern } from "@landform/addrs";
 import { invariant } from "@landform/diagnostics";
 import { splitWords } from "@landform/system";
-import { type ExtraFlags, type FlagCommand, readExtraFlags } from "landform/internal";
+import { declaredOptions, type ExtraFlags, type FlagCommand, readExtraFlags } from "landform/internal";
 
 /** What `TF_CLI_ARGS`, its variants and `TFE_PARALLELISM` ask of a plan or an apply. */
 export type CliArguments = ExtraFlags["request"] & Partial<Pick<ExtraFlags, "variables" | "init">>;
@@ -22,15 +22,11 @@ export function readCliArguments(env: Readonly<Record<string, string>>, step: "p
   const { request, variables } = flagsOf(step, env);
   const { backendConfig: _config, changedBackend: _changed, ...init } = ofInit.init;
   const preset = env.TFE_PARALLELISM ?? "";
-  const {
-    parallelism = isParallelism(preset) ? Number(preset) : undefined,
-    limits,
-    allowForgotten,
-    ...planning
-  } = request;
-  if (step === "plan") return { ...planning, parallelism, limits, variables, init };
+  const parallelism = isParallelism(preset) ? Number(preset) : undefined;
+  const options = { parallelism, ...declaredOptions(request, [step, "both"]) };
+  if (step === "plan") return { ...options, variables, init };
   // The apply must install the providers that the plan has chosen.
-  return { parallelism, limits, allowForgotten, timings: request.timings, init: { ...init, upgrade: false } };
+  return { ...options, init: { ...init, upgrade: false } };
 }
 
 function flagsOf(command: FlagCommand, env: Readonly<Record<string, string>>): ExtraFlags {

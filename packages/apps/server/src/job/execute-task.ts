@@ -1,6 +1,13 @@
 import path from "node:path";
 import type { ApplySettings, LandformPlan, LandformProject, OpenOptions, PlanSettings } from "landform";
-import { addressesLeftToReplace, announcePlan, contentOf, findTiedChanges, openIgnoring } from "landform/internal";
+import {
+  addressesLeftToReplace,
+  announcePlan,
+  contentOf,
+  declaredOptions,
+  findTiedChanges,
+  openIgnoring,
+} from "landform/internal";
 import { wavesOf, withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
@@ -117,9 +124,8 @@ async function execute(
   return { kind: "applied", summary, losses: lossesAmong(warnings) };
 }
 
-function applyOptions({ task, channel, signal }: Job): ApplySettings {
-  const { parallelism, limits, allowForgotten, timings } = task.cliArguments;
-  return { signal, drain: channel.drainSignal, parallelism, limits, allowForgotten, timings };
+export function applyOptions({ task, channel, signal }: Job): ApplySettings {
+  return { ...declaredOptions(task.cliArguments, ["apply", "both"]), signal, drain: channel.drainSignal };
 }
 
 async function keepReach(directory: string, { workingDirectory }: Task, channel: WorkerChannel): Promise<void> {
@@ -138,27 +144,13 @@ function createPlan(job: Job, options: RunOptions): Promise<LandformPlan> {
   return job.project.plan(planSettings(job, options));
 }
 
-function planSettings({ signal, task }: Job, options: RunOptions): PlanSettings {
-  const { dialect: _dialect, isDialectFallback: _fallback, release: _release, ...rest } = options;
-  const {
-    allowsEmptyApply: _empty,
-    needsTextLog: _text,
-    isToolOpen: _open,
-    mayChangeTool: _may,
-    round,
-    targets,
-    ...planning
-  } = rest;
-  const { parallelism, limits, timings } = task.cliArguments;
-  const followsRound = round?.previousRunId !== undefined;
+export function planSettings({ signal, task }: Job, options: RunOptions): PlanSettings {
   return {
-    ...planning,
-    followsRound,
+    ...declaredOptions(options),
+    ...declaredOptions(task.cliArguments, ["both"]),
+    followsRound: options.round?.previousRunId !== undefined,
     signal,
-    parallelism,
-    limits,
-    timings,
-    targets: targets.length > 0 ? targets : undefined,
+    targets: options.targets.length > 0 ? options.targets : undefined,
   };
 }
 

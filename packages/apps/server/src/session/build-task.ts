@@ -1,4 +1,5 @@
 import { invariant } from "@landform/diagnostics";
+import { declaredOptions } from "landform/internal";
 import type { Store } from "../database/database.js";
 import { dialectConflict } from "../dialect-names.js";
 import { type CliArguments, readCliArguments } from "../environment/cli-arguments.js";
@@ -112,14 +113,16 @@ async function holdOf(
   return { holdReason, holdsOnlyDeferred: true };
 }
 
-/** A drift check must refresh, and a requested replacement is no drift. */
-function withArguments({ run: { kind, options } }: Claim, added: CliArguments): RunOptions {
-  const { targets = [], excludes = [], refresh = true, minimalRefresh, rounds } = added;
+/** The run's own options win. A drift check must refresh, and a requested replacement is no drift. */
+export function withArguments({ run: { kind, options } }: Claim, added: CliArguments): RunOptions {
+  const { replace: requested = [], minimalRefresh, ...planning } = declaredOptions(added, ["plan"]);
+  const { targets = [], excludes = [], refresh = true, rounds } = planning;
   // A later round has those replacements that are left among its own.
-  const replace = options.round?.previousRunId === undefined ? (added.replace ?? []) : [];
+  const replace = options.round?.previousRunId === undefined ? requested : [];
   // Such a client gets the plan that it would make alone, which leaves nothing to another round.
   const isSingleRound = options.round?.mustBeLast === true && kind !== "speculative";
   return {
+    ...planning,
     ...options,
     rounds: isSingleRound ? false : (options.rounds ?? rounds),
     targets: [...options.targets, ...targets],
