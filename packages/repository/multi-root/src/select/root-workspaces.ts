@@ -3,7 +3,7 @@ import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diag
 import { openBackend, type Project } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
 
-export interface RootWorkspaces {
+interface RootWorkspaces {
   /** Opened for reading, so it creates no workspace. */
   readonly backend: Backend;
   /** Most backends list `default` even if it has no state. */
