@@ -306,10 +306,11 @@ const rows: readonly Row[] = [
       await world.deploy(world.root("vault", `output "token" {\n value = "${secret}"\n sensitive = true\n}`));
       const token = "data.terraform_remote_state.vault.outputs.token";
       const value = `["shown", ${token}]`;
+      const user = object("a", `input = ${value}\n${runs(`echo \${${token}}`)}`);
       const keyed = object("keyed", `for_each = toset([${token}])`);
       const late = readsVault(world, "depends_on = [terraform_data.a]").replace('"vault" {', '"late" {');
       const outputs = `output "copy" { value = ${value} }\noutput "late" { value = ${token.replace("vault", "late")} }`;
-      world.commit(world.root("app", readsVault(world), object("a", `input = ${value}`), keyed, late, outputs));
+      world.commit(world.root("app", readsVault(world), user, keyed, late, outputs));
     },
     async test(world, own, name) {
       // The library follows secrets only on request, but it must keep hiding what the command has hidden.

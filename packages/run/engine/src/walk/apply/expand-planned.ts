@@ -71,12 +71,19 @@ function presentValues(
 ): readonly Effect[] {
   const effects: Effect[] = [];
   const concealed = concealedUnchanged(run.plan);
+  const { otherStates } = run.context;
+  const readsState = state.resource.mode === "data" && otherStates?.readerTypes.has(state.resource.type) === true;
   for (const [key, instance] of state.instances) {
     const isLeaving = run.leaving.size > 0 && run.leaving.has(nameOf(state, key));
     if (isLeaving) continue;
     const marks = concealed.size === 0 ? undefined : concealed.get(nameOf(state, key));
     const stored = storedValue(state, instance, schemas);
-    const value = marks && typeof stored === "function" ? () => markAtPaths(stored(), marks) : stored;
+    const marked = marks && typeof stored === "function" ? () => markAtPaths(stored(), marks) : stored;
+    // The state does not record which outputs of another state are secret, and a provisioner would print them.
+    const value =
+      readsState && typeof marked === "function"
+        ? () => otherStates.completeRead({ module: state.module, resource: state.resource, key }, marked())
+        : marked;
     effects.push({ kind: "instanceValue", module, resource, key, value });
   }
   return effects;
