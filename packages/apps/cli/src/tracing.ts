@@ -1,5 +1,6 @@
+import tls from "node:tls";
 import { escapeLine, messageOf, type Tracer, traced } from "@landform/diagnostics";
-import { userAgent } from "@landform/http";
+import { keyExchangeOptions, userAgent } from "@landform/http";
 import { landformVersion } from "@landform/system";
 import { context, defaultTextMapGetter, ROOT_CONTEXT } from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
@@ -58,6 +59,8 @@ async function createProvider(protocol: string, { dialect, env }: CommandContext
   if (load === undefined)
     return Promise.reject(`the OTLP protocol "${protocol}" is not one of ${[...exporters.keys()].join(", ")}.`);
   const { OTLPTraceExporter } = await load();
+  // An exporter that is given TLS options ignores the certificates in its variables, so set the process's default.
+  tls.DEFAULT_ECDH_CURVE = keyExchangeOptions(env).ecdhCurve ?? tls.DEFAULT_ECDH_CURVE;
   const exporter = new OTLPTraceExporter({ userAgent: userAgent(dialect, env) });
   return new TracerProvider({
     resource: defaultResource()
