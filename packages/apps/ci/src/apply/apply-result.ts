@@ -175,7 +175,9 @@ async function buildApplyReport(
   const paragraphs = [
     ...(jobStatusName(job) === "landform/apply" ? [] : [`Job ${code(jobStatusName(job))}`]),
     ...(await refusalParagraphs(job, refusals)),
-    ...[...held].flatMap(([name, reason]) => (reason.startsWith("Waits") ? `${code(name)}: ${code(reason)}` : [])),
+    ...[...held].flatMap(([name, reason]) =>
+      /^(?:Waits|Not applied)/.test(reason) ? `${code(name)}: ${code(reason)}` : [],
+    ),
     ...[...(apply?.approvals ?? [])].flatMap(([name, { approvers }]) =>
       approvers.length > 0 && isWanted(name)
         ? `${formatNameList(approvers)} ${approvers.length > 1 ? "have" : "has"} approved ${code(name)}.`

@@ -85,4 +85,5 @@ it("a merge stops at a group's failure_tolerance", async () => {
   expect(await repo.apply()).toMatchObject({ result: false });
   expect(repo.inputs("prod")).toEqual({});
   expect(repo.result(1)).toContain("| `shop@prod` | 2 | 0 | 0 | skipped |");
+  expect(repo.result(1)).toContain("shop@dev did not finish, and deployment_group.all has failure_tolerance = 0");
 });
