@@ -51,6 +51,27 @@ describe("an environment whose dependency is destroyed", () => {
     expect((await (await openRoot("app@dev")).apply(saved)).summary.destroy).toBe(1);
     expect((await app.destroy()).summary.destroy).toBe(0);
   });
+
+  it.each(["one root", "all roots"])("is destroyed in %s although its instances come from the output", async (how) => {
+    const directory = temporaryDirectory({
+      "landform.roots.hcl": rootsFile,
+      "network/main.tf": 'output "name" { value = "n" }',
+      "app/main.tf": `variable "network_name" { default = "" }
+resource "terraform_data" "a" { count = length(var.network_name) }
+resource "terraform_data" "b" { input = terraform_data.a[0].id }
+module "m" {
+  source   = "./m"
+  for_each = toset([var.network_name])
+}`,
+      "app/m/main.tf": 'resource "terraform_data" "c" {}',
+    });
+    const roots = await openAll({ directory });
+    await roots.apply({ roots: ["@dev"] });
+    await (await open({ directory, root: "network@dev" })).destroy();
+    const app = await open({ directory, root: "app@dev" });
+    await (how === "one root" ? app.destroy() : roots.destroy({ roots: ["app@dev"] }));
+    expect(await app.state.list()).toEqual([]);
+  });
 });
 
 describe("a stage", () => {

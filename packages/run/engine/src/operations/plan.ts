@@ -1,5 +1,6 @@
 import { type AbsActionInstance, type ConfigResource, formatAbsResource, formatConfigResource } from "@landform/addrs";
 import type { CheckConfig } from "@landform/config";
+import { isWhollyKnown } from "@landform/cty";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
@@ -314,10 +315,11 @@ function checkOf(vertex: ConfigVertex): CheckConfig | undefined {
 async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, schemas, request, moves, selection } = planning;
   const refreshes = request.refresh && request.minimalRefresh !== true && !isEmptyState(moves.state);
-  const refreshed = refreshes ? await refreshAll(planning, diags) : undefined;
+  const refreshing = forRefreshWalk(planning);
+  const refreshed = refreshes ? await refreshAll(refreshing, diags) : undefined;
   if (diags.hasErrors) return undefined;
   if (refreshed !== undefined) amendRefresh(refreshed, planning.notes, planning, diags);
-  if (refreshed !== undefined && request.allowDeferral === true) keepStoredReads(refreshed);
+  if (refreshed !== undefined && refreshing.request.allowDeferral === true) keepStoredReads(refreshed);
   const state = refreshed?.refreshed.snapshot() ?? moves.state;
   const { config, dialect } = context;
   const index = indexState(state);
@@ -360,6 +362,17 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   deferDeletions(run);
   if (!hasFeature(dialect, "forgetWarningPerObject")) diags.addAll(forgottenObjects(run.results.changes));
   return refreshed === undefined ? run.results : run.results.startingFrom(refreshed);
+}
+
+/**
+ * A variable is unknown if the root that supplies it is gone. A destroy takes the instances from the state, so its refresh
+ * passes over the blocks whose `count` or `for_each` is unknown. The destroy itself defers nothing.
+ */
+function forRefreshWalk(planning: Planning): Planning {
+  const { request } = planning;
+  const areKnown = request.variables.values().every(({ value }) => isWhollyKnown(value));
+  if (areKnown || request.allowDeferral === true) return planning;
+  return { ...planning, providersWait: false, request: { ...request, allowDeferral: true } };
 }
 
 /** The dependencies of an object that cannot be destroyed are kept too, and their problems are not reported. */
