@@ -18,12 +18,10 @@ const readers = Object.entries(commands)
 
 const operands = { state_identities: "-json", state_show: "terraform_data.a", why: "terraform_data.a" };
 const lineOf = (name) => `${name.replace("_", " ")} ${operands[name] ?? ""}`.trim();
-/** With `-all`, these make the plan of `plan -all`, which locks the state. */
-const plansAllRoots = new Set(["moves", "why"]);
 
 const lines = [
   ...readers.map(lineOf),
-  ...readers.filter((name) => hasTrait(name, "-all") && !plansAllRoots.has(name)).map((name) => `${lineOf(name)} -all`),
+  ...readers.filter((name) => hasTrait(name, "-all")).map((name) => `${lineOf(name)} -all`),
   "providers schema -json",
   "state locks",
   "state locks -all",

@@ -209,7 +209,7 @@ export const why = rootsCommand({
     const [address, file] = job.args;
     const plan =
       file === undefined
-        ? (await planSelected(job, { allowsLikelyRenames: true }))?.first
+        ? (await planSelected(job, { onlyExplains: true }))?.first
         : await openSaved(job, file, "show");
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
     const explanations = await explainRoots(plan, address);

@@ -33,7 +33,7 @@ export const moves = rootsCommand({
   printsDocument: () => true,
   async run(job) {
     const { context, flags, set, run } = job;
-    const plan = (await planSelected(job, { allowsLikelyRenames: true }))?.first;
+    const plan = (await planSelected(job, { onlyExplains: true }))?.first;
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
     const inside = await findMovesInsideRoots(plan.roots, run);
     if (inside === undefined) return 1;
