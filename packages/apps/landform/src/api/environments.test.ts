@@ -1,6 +1,6 @@
 // @module-tag long
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, renameSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { useOwnFolders } from "../../../../../tests/own-folder.js";
@@ -118,4 +118,25 @@ it("refuses to create the objects of a renamed root again, in a plain open", asy
   const project = await open({ directory: renamed });
   await expect(project.apply()).rejects.toThrow(/moved \{/);
   expect(await project.state.list()).toEqual([]);
+});
+
+it("refuses to create the objects again under a new backend path, at the top of the repository", async () => {
+  const states = temporaryDirectory({});
+  const backend = (name: string) =>
+    `terraform {\n backend "local" { path = ${JSON.stringify(path.join(states, name))} }\n}`;
+  const directory = temporaryDirectory({
+    ".gitignore": ".terraform\n",
+    "main.tf": 'resource "terraform_data" "a" { input = "x" }',
+    "backend.tf": backend("old"),
+  });
+  const git = (...args: string[]) =>
+    execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...args], { cwd: directory });
+  git("init", "-q");
+  await (await open({ directory })).apply();
+  git("add", "-A");
+  git("commit", "-qm", "start");
+  writeFileSync(path.join(directory, "backend.tf"), backend("new"));
+  git("commit", "-qam", "another path");
+  git("clean", "-qfdx");
+  await expect((await open({ directory })).apply()).rejects.toThrow("Objects would be created twice");
 });

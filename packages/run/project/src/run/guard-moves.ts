@@ -39,7 +39,7 @@ export function guardMoves(
 
 function mayBeRenamed({ previousRunState, changes }: ProjectPlan, directory: string): boolean {
   const creates = isEmptyState(previousRunState) && changes.some(({ change }) => change.action === "create");
-  return creates && findGitTop(path.dirname(directory)) !== undefined;
+  return creates && findGitTop(directory) !== undefined;
 }
 
 function hasMovedBlocks(directory: string): boolean {
