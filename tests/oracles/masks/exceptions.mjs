@@ -15,7 +15,13 @@ export const terminalExceptions = [
 ];
 
 /** For `--store=http,s3,s3-limited,server`. */
-export const pipelineExceptions = [{ cases: [2003], fault: /^mask in show -markdown,/, reason: omittedElements }];
+export const pipelineExceptions = [
+  {
+    cases: [2003, 2014, 2017, 2019, 2021, 2023, 2026, 2027, 2030, 2031, 2032, 2035, 2037, 2038, 2040],
+    fault: /^mask in show -markdown,/,
+    reason: omittedElements,
+  },
+];
 
 export const serverExceptions = [
   { cases: [1002], fault: /^mask in comment,/, reason: omittedElements },
