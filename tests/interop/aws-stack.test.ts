@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 
 import { cpSync, createWriteStream, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

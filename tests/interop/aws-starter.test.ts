@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, symlinkSync } from "node:fs";

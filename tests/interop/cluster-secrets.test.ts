@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 
 import { cpSync, existsSync, mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { chmodSync, existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
