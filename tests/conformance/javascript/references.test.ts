@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 // JavaScript is the oracle: a program gives for references what it gives for their values, or is refused at its line.
 
 import process from "node:process";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 // tsc is the oracle for the syntax of TypeScript that has an effect.
 
 import path from "node:path";

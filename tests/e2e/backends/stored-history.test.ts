@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 // HISTORY_APPLIES=50 makes the comparison with pulled states longer.
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { layouts } from "../../oracles/compare/layouts.mjs";
 import { compare, wrapper } from "../../support/compare.js";

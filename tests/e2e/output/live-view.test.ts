@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { spawnSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import path from "node:path";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 
 import { describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform } from "../../newer-terraform.js";

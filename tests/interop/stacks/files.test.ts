@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { appendFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag release
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
