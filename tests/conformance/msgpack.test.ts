@@ -12,6 +12,7 @@ import {
   type Value,
   valueFromJson,
   valueToJson,
+  withStoredStrings,
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { describe, expect } from "vitest";
@@ -75,7 +76,8 @@ function checkDecode(testCase: ExactObject): void {
   const type = typeOf(testCase);
   const value = decodeMsgpack(Buffer.from(String(testCase.msgpack), "hex"), type);
   if (value.kind === "msgpackError") expectError(value, testCase);
-  else expectValue(value, type, testCase.value);
+  // The vectors are JSON, which has U+FFFD for each byte that is not UTF-8.
+  else expectValue(withStoredStrings(value), type, testCase.value);
 }
 
 function checkType(testCase: ExactObject): void {

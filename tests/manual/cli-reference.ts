@@ -38,7 +38,7 @@ const sharedOptions: readonly { heading: string; from: string; flags: string }[]
   {
     heading: "Pipelines",
     from: "ci plan",
-    flags: "-forge -url -repository -name -root-parallelism -parallelism -timings -lock-timeout",
+    flags: "-forge -url -repository -name -root-parallelism -parallelism -lock-timeout",
   },
   { heading: "Base branch", from: "ci apply", flags: "-branch -policy" },
   { heading: "Listing", from: "list", flags: "-filter -as -dag -external -no-hidden" },

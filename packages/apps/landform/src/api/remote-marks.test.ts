@@ -50,11 +50,11 @@ const refuse = async () => ({ kind: "denied", message: "refused" });
 const onlyListing = (store) => ({ ...store, sideObjects: { ...store.sideObjects, get: refuse, put: refuse } });
 
 describe.each([
-  { backend: "with side objects", objects: ["marks"] },
-  { backend: "without side objects", objects: [], withStore: withoutSideObjects },
-  { backend: "whose side objects are denied", objects: [], withStore: onlyListing },
-  { backend: "with recovery off", objects: [], files: { "landform.hcl": "recovery = false" } },
-])("a backend $backend", ({ objects, ...given }) => {
+  { kind: "with side objects", objects: ["marks"] },
+  { kind: "without side objects", objects: [], withStore: withoutSideObjects },
+  { kind: "whose side objects are denied", objects: [], withStore: onlyListing },
+  { kind: "with recovery off", objects: [], files: { "landform.hcl": "recovery = false" } },
+])("a backend $kind", ({ kind: _kind, objects, ...given }) => {
   it("has the record after an apply, an edit and a push", async () => {
     const { server, job, apply, shown, stored } = pipeline(given);
     await apply(main);
