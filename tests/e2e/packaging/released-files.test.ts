@@ -37,7 +37,7 @@ it("opens the state, saved plan, encrypted state and journal that release 0.1.0 
 it("adopts a released journal only on request if its state file has been deleted", async () => {
   const { run, directory } = copyOf("journal");
   rmSync(path.join(directory, "terraform.tfstate"));
-  expect(await run("plan -no-color")).toContain("to = terraform_data.finished[0]");
+  expect(await run("plan -no-color")).toContain("  - terraform_data.finished[0]");
   expect(await run("state recover -adopt")).toContain("Adopted terraform_data.finished[1]");
 });
 
@@ -254,8 +254,9 @@ it.skipIf(!haveMoto)("recovers a released remote journal (needs moto_server)", {
   // This release stored no empty snapshot, so nothing proves that the state has not been deleted since.
   const plan = await run("plan -no-color");
   expect(plan).toContain("time_sleep.unfinished (create)");
-  expect(plan).toContain("ba7dad83-da18-4238-b8f0-1ca8e1c72f4c");
+  expect(plan).toContain("  - terraform_data.finished[0]");
   await run("state recover -adopt");
+  expect(await run("state pull")).toContain("ba7dad83-da18-4238-b8f0-1ca8e1c72f4c");
   expect(await run("plan -no-color")).toContain("Plan: 1 to add");
 });
 

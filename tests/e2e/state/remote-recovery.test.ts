@@ -47,7 +47,7 @@ resource "terraform_data" "c" {
 }`);
   await box.run(apply, { env: { LANDFORM_REMOTE_JOURNAL: "off" } });
   server.locks.clear();
-  expect((await box.run(["plan", "-no-color"])).stdout).toContain("to = terraform_data.b");
+  expect((await box.run(["plan", "-no-color"])).stdout).toContain("  - terraform_data.b");
   expect(server.states.size).toBe(0);
 });
 
