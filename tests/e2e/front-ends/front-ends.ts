@@ -10,7 +10,7 @@ import { plain } from "../../../packages/base/diagnostics/src/index.js";
 import { startGitLabStandIn } from "../../support/forges/gitlab-stand-in.js";
 import type { World } from "./world.js";
 
-export interface Request {
+interface Request {
   /** Such as `app@dev`. Without it, the front ends for many roots take all of them. */
   readonly root?: string;
   readonly destroys?: boolean;
@@ -22,7 +22,7 @@ export interface Request {
   readonly secretOutputs?: readonly string[];
 }
 
-export interface Ending {
+interface Ending {
   readonly ok: boolean;
   /** All that a person would see. */
   readonly text: string;
