@@ -1,4 +1,3 @@
-import tls from "node:tls";
 import { escapeLine, messageOf, type Tracer, traced } from "@landform/diagnostics";
 import { keyExchangeOptions, userAgent } from "@landform/http";
 import { landformVersion } from "@landform/system";
@@ -60,6 +59,8 @@ async function createProvider(protocol: string, { dialect, env }: CommandContext
     return Promise.reject(`the OTLP protocol "${protocol}" is not one of ${[...exporters.keys()].join(", ")}.`);
   const { OTLPTraceExporter } = await load();
   // An exporter that is given TLS options ignores the certificates in its variables, so set the process's default.
+  // A bundle's imports are read-only, so take the module itself.
+  const tls = process.getBuiltinModule("node:tls");
   tls.DEFAULT_ECDH_CURVE = keyExchangeOptions(env).ecdhCurve ?? tls.DEFAULT_ECDH_CURVE;
   const exporter = new OTLPTraceExporter({ userAgent: userAgent(dialect, env) });
   return new TracerProvider({
