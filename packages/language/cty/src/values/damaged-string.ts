@@ -21,7 +21,7 @@ export function damagedPaths(value: Value): readonly Path[] {
   walkValue(value, (path, part) => {
     if (part.kind !== "known" || !hasDamagedString(part)) return false;
     const { raw } = part;
-    const hasDamagedKey = raw instanceof Map && raw.keys().some((key: string) => !key.isWellFormed());
+    const hasDamagedKey = raw instanceof Map && [...raw.keys()].some((key: string) => !key.isWellFormed());
     if (typeof raw === "string" || hasDamagedKey) paths.push(path);
     return !hasDamagedKey;
   });
