@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, beforeEach, expect } from "vitest";
 import { startMoto } from "../../support/servers/moto.mjs";
 import { stored } from "./stored-copy.js";
@@ -31,6 +32,8 @@ export function useBucket(port: number) {
       const body = readFileSync(path.join(folder, String(index + 1)));
       await moto.ask("/states/app", { method: "PUT", headers, body });
     }
+    // S3's times are whole seconds. A version without a note counts as the work of a run that holds the lock in that second.
+    await sleep(1000 - (Date.now() % 1000));
   }
 
   async function putObjects(folder: string): Promise<void> {
