@@ -21,6 +21,8 @@ async function standIn(settings = 'key = "k"') {
     /** Called after each request has taken effect. True: close the connection instead of answering. */
     losesAnswer: (_request: IncomingMessage): boolean => false,
     listed: [] as string[],
+    /** How far the server's clock is ahead. Every answer has its time. */
+    aheadMs: 0,
     refuse: (_request: IncomingMessage): Refusal | undefined => undefined,
   };
   const answer = (request: IncomingMessage, body: string): [number, Record<string, string>, string?] => {
@@ -52,7 +54,10 @@ async function standIn(settings = 'key = "k"') {
     void text(request).then((body) => {
       const [status, headers, content] = answer(request, body);
       if (control.losesAnswer(request)) response.destroy();
-      else response.writeHead(status, headers).end(content);
+      else
+        response
+          .writeHead(status, { date: new Date(Date.now() + control.aheadMs).toUTCString(), ...headers })
+          .end(content);
     });
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -93,12 +98,10 @@ it.each<{ method: string; refusal: Refusal }>([
 
 it("corrects its clock", async () => {
   const aws = await standIn();
-  const ahead = new Date(Date.now() + 3_600_000);
+  aws.aheadMs = 3_600_000;
   aws.refuse = ({ headers }) => {
     const signed = Date.parse(String(headers["x-amz-date"]).replace(/(....)(..)(..)T(..)(..)/, "$1-$2-$3T$4:$5:"));
-    return Math.abs(ahead.getTime() - signed) > 900_000
-      ? [403, "RequestTimeTooSkewed", { date: ahead.toUTCString() }]
-      : undefined;
+    return Math.abs(Date.now() + aws.aheadMs - signed) > 900_000 ? [403, "RequestTimeTooSkewed"] : undefined;
   };
   expect(await aws.store.write(Buffer.from("1"))).toEqual([]);
 });
