@@ -24,12 +24,13 @@ export const defaultExceptions = [
     cases: [100_032],
     fault: /^(data is lost in n2#1|update n1 fails: )/,
     reason:
-      "A round replaces a parent, fails to update the child that went with it, and replaces an object that the control keeps. Release 0.12.0 does the same.",
+      "The writes are those of Terraform's single apply: a provider has unknown settings but no objects, so nothing waits for a round. The control keeps the object in two steps.",
   },
   {
     cases: [100_041, 100_069],
     fault: /^the new namesake\S+ waits for the unrelated delete namesake/,
-    reason: "A new object waits for the deletion of its namesake in another scope. Release 0.12.0 does the same.",
+    reason:
+      "A new object waits for the deletion of its namesake in another scope. The old ID omits that scope, so the two may be one object.",
   },
 ];
 
