@@ -44,7 +44,7 @@ async function describeSelection(set, selection, purpose) {
     const selected = new Set(linked.selected);
     const notes = [
       ...(await staleDependentNotes(name, linked, selected)),
-      ...(await survivingDependentNotes(name, linked, selected)),
+      ...(await survivingDependentNotes(name, linked, selected, { ...run, showsNotes: true })),
     ];
     roots.push({ name, dependsOn, reads, location, notes, release: [options.dialect.name, options.dialect.version] });
   }

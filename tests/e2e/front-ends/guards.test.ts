@@ -21,12 +21,6 @@ interface Row {
   readonly test: (world: World, frontEnd: FrontEnd, name: FrontEndName) => Promise<void>;
 }
 
-/** The cells that fail today, as `GUARD: FRONT END`. A cell that is listed here fails once it passes. */
-const knownGaps: readonly string[] = [
-  // The dependents are only in the notes of the plan, and not among the warnings of the outcome.
-  "a destroy names the dependents that it leaves: openAll",
-];
-
 const app = { root: "app@dev" };
 const stage = { root: "app@pr-1" };
 const object = (name: string, body = "") => `resource "terraform_data" "${name}" {\n${body}\n}`;
@@ -330,7 +324,7 @@ beforeAll(async () => {
 });
 afterAll(() => bucket.close());
 
-describe.each(rows.map((row) => [row.guard, row] as const))("%s", (guard, { except = {}, prepare, test }) => {
+describe.each(rows.map((row) => [row.guard, row] as const))("%s", (_, { except = {}, prepare, test }) => {
   let world: World;
   let restore: () => void;
   const cleanUps: (() => void)[] = [];
@@ -346,8 +340,7 @@ describe.each(rows.map((row) => [row.guard, row] as const))("%s", (guard, { exce
   });
 
   for (const [name, start] of Object.entries(frontEnds).filter(([each]) => !(each in except))) {
-    const cell = knownGaps.includes(`${guard}: ${name}`) ? it.fails : it;
-    cell(name, () => {
+    it(name, () => {
       restore();
       return test(world, start(world), name);
     });

@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
-import { takeFlags } from "@landform/system";
+import { isBelowRootsFile, takeFlags } from "@landform/system";
 import type { CommandContext } from "./command.js";
-import { isBelowRootsFile } from "./roots-file.js";
 
 const usesState =
   /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|moves|why|query|output|show|taint|untaint|force-unlock|state_.+)$/;

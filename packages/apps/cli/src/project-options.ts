@@ -1,7 +1,7 @@
 import process from "node:process";
 import { currentWorkspace, type ProjectOptions } from "@landform/project";
+import { isBelowRootsFile } from "@landform/system";
 import type { CommandContext } from "./command.js";
-import { isBelowRootsFile } from "./roots-file.js";
 import type { Terminal } from "./terminal.js";
 import { showNotice } from "./views/report.js";
 

@@ -1,8 +1,8 @@
 import { type Diagnostic, escapeLine } from "@landform/diagnostics";
 import type { Project, VariableOption } from "@landform/project";
+import { isBelowRootsFile } from "@landform/system";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
-import { isBelowRootsFile } from "./roots-file.js";
 
 /** In a directory that has environments, a sentence that names the environment which owns the project's state. */
 export async function stateOwner(context: CommandContext, project: Project): Promise<string | undefined> {

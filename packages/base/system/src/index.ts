@@ -53,6 +53,7 @@ export { watchTerminalTurns } from "./programs/terminal-turn.js";
 export { guardDirectory } from "./programs/watchdog.js";
 export { isReadOnlyMode, readOnlyRefusal } from "./read-only-mode.js";
 export { retry } from "./retry.js";
+export { isBelowRootsFile } from "./roots-file.js";
 export { joinablePath, withSlashes } from "./slashes.js";
 export {
   decodeText,

@@ -104,7 +104,6 @@ export {
   selectRoots,
 } from "./select/select-roots.js";
 export { leftOutWorkspacesNote } from "./select/undeclared-workspaces.js";
-export { deleteStageStates } from "./stages/delete-stage-states.js";
 export { leftStageWarnings } from "./stages/left-stages.js";
 export { listStages, openRootsWithStages } from "./stages/list-stages.js";
 export type { UnitNeeds } from "./units/one-unit.js";

@@ -167,6 +167,8 @@ export interface RootsRun {
   readonly onSelected?: (reason: string) => void;
   /** Receives a sentence that says why roots are not selected. */
   readonly onLeftOut?: (reason: string) => void;
+  /** The caller shows the notes of each plan, so no warning needs to repeat one. */
+  readonly showsNotes?: boolean;
   /** The dependents of a root that fails are still planned and applied, with the outputs that its state has. */
   readonly continuesAfterFailure?: boolean;
   /** A unit whose plan or apply fails as one of its `ignore` rules expects does not fail the run. */

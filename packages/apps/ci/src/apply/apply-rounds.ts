@@ -67,6 +67,7 @@ export class RootsApply {
     this.notes.push(...scopeNotes(affected));
     const review: RootsReview = {
       policies,
+      set: affected.set,
       onPlan: job.showPlan,
       gate: (plan) => this.#admitRoots(plan, affected),
       onApplied: (roots, outcomes) => this.#recordRound(roots, outcomes),

@@ -188,7 +188,7 @@ async function applyWithoutReview(request: ApplyMergedRequest): Promise<boolean>
   const { value: set } = await request.openRoots({ ...env, PATH: "" });
   const all = { names: [...set.roots.keys()] };
   const selected = await selectRoots(await initNeededRoots(set, all, run), all, run);
-  const result = selected && (await applyRoots(await planRoots(selected, {}, run), { policies: noPolicies }, run));
+  const result = selected && (await applyRoots(await planRoots(selected, {}, run), { set, policies: noPolicies }, run));
   return result?.status === "complete";
 }
 

@@ -4,7 +4,6 @@ import { commandFor } from "@landform/dialect";
 import type { PlanRootsOptions, RootPlan, RootsPlan } from "@landform/multi-root";
 import {
   applyRoots,
-  deleteStageStates,
   encodeRootsPlan,
   explainRoots,
   hasChanges,
@@ -197,7 +196,7 @@ function applyCommand(name: "apply" | "destroy"): Command {
       const { onEvent, ...progress } = rootsProgress(job, live);
       const result = await applyRoots(
         first,
-        { policies, onPlan, ...progress, reviewers, ...(replan && { replan }) },
+        { set: job.set, policies, onPlan, ...progress, reviewers, ...(replan && { replan }) },
         { ...run, onEvent, allowUnknownCreates: reviewers.length > 0 },
       );
       // A command spelled out here would lack the selection and the variables, and so could change much more.
@@ -205,7 +204,6 @@ function applyCommand(name: "apply" | "destroy"): Command {
       showRootsResult(job, result, { isDestroy: first.mode === "destroy", advice, live });
       if (result.status === "complete" && first.mode !== "destroy") await showRootsOutputs(job, first, result);
       if (result.status === "refused" && result.roots.length === 0) say("\nNothing was changed.\n");
-      if (!(await deleteStageStates(first, job.set, run))) return 1;
       return { complete: 0, waiting: 2, failed: 1, refused: 1 }[result.status];
     },
   });

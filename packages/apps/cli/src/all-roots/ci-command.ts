@@ -120,6 +120,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
         // A plan only reads, so that it works with credentials that cannot write.
         lock: runs === "apply" && flags.lock,
         lockTimeoutMs: flags["lock-timeout"],
+        showsNotes: true,
         options,
         rootParallelism: flags["root-parallelism"],
       };

@@ -211,6 +211,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         options: requestOptions(requested),
         onSelected: sayOnce,
         onLeftOut: sayOnce,
+        showsNotes: true,
         continuesAfterFailure: isOptionOn(context.env, "TG_QUEUE_IGNORE_ERRORS"),
         appliesIgnoreRules: name === "plan" || hasTrait(name, "applies"),
         failsFast: common["fail-fast"],

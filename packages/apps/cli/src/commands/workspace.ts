@@ -13,13 +13,12 @@ import {
   stateOptionsFor,
 } from "@landform/project";
 import { readStateFile } from "@landform/state";
-import { flag, isReadOnlyMode, parseFlags, readOnlyRefusal, readWithin } from "@landform/system";
+import { flag, isBelowRootsFile, isReadOnlyMode, parseFlags, readOnlyRefusal, readWithin } from "@landform/system";
 import type { OptionHelp } from "../arguments/help.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
-import { isBelowRootsFile } from "../roots-file.js";
 import { closingSession } from "../session.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { type Message, refuse, showMessage } from "../views/message.js";

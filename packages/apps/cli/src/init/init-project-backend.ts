@@ -11,8 +11,8 @@ import {
   type NameQuestion,
   type Project,
 } from "@landform/project";
+import { isBelowRootsFile } from "@landform/system";
 import type { CommandContext } from "../command.js";
-import { isBelowRootsFile } from "../roots-file.js";
 import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";

@@ -1,7 +1,5 @@
 // The option `root` of `open`. The code for many roots is loaded only if it is set, or below a roots file.
 
-import { existsSync } from "node:fs";
-import path from "node:path";
 import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-root";
 import type { PlanMode } from "@landform/plan";
 import {
@@ -12,7 +10,7 @@ import {
   type Project,
   type VariableOption,
 } from "@landform/project";
-import { ancestorsOf, type ProcessEnvironment } from "@landform/system";
+import { isBelowRootsFile, type ProcessEnvironment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { OpenOptions } from "./options.js";
 import type { RunnerSettings } from "./runner.js";
@@ -108,8 +106,4 @@ export function stageFinder(environment: SelectedEnvironment | undefined): FindS
     const mayBeStage = environment ? environment.root.settings.isStage : isBelowRootsFile(run.directory);
     return mayBeStage ? (await import("@landform/multi-root")).findStage(run) : undefined;
   };
-}
-
-function isBelowRootsFile(directory: string): boolean {
-  return ancestorsOf(directory).some((each) => existsSync(path.join(each, "landform.roots.hcl")));
 }

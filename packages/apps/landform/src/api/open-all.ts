@@ -14,7 +14,6 @@ import {
   actOnLocksOfRoots,
   applyRoots,
   defaultRootParallelism,
-  deleteStageStates,
   encodeRootsPlan,
   includeRemovedRoots,
   initUsableRoots,
@@ -323,14 +322,13 @@ export class LandformRoots {
     call: Call,
     plan: RootsPlan,
     { review = [], allowUnknownCreates = false }: ApplyAllSettings,
-    { set, ...rounds }: Pick<RootsReview, "policies" | "replan"> & { readonly set: RootSet },
+    rounds: Pick<RootsReview, "set" | "policies" | "replan">,
     run: RootsRun,
   ) {
     const reviewers = [review]
       .flat()
       .map((reviewer) => async (each: RootsPlan, round: number) => reviewer(await this.#publish(each, call), round));
     const { status, roots } = await applyRoots(plan, { ...rounds, reviewers }, { ...run, allowUnknownCreates });
-    await deleteStageStates(plan, set, run);
     call.standingOfRoots = Object.fromEntries(
       roots.flatMap(({ name, standing }) => (standing ? [[name, standing]] : [])),
     );

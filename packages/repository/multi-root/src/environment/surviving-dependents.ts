@@ -3,6 +3,7 @@ import type { PlanMode } from "@landform/plan";
 import { openRepository, topOfSearch } from "@landform/repository";
 import { Picture } from "@landform/repository/picture";
 import { environmentsNamedBy } from "@landform/repository/roots";
+import { leftDependentWarnings } from "../select/left-out-roots.js";
 import { dependentsOfRoots } from "../select/related-roots.js";
 import type { SelectedEnvironment } from "./open-environment.js";
 
@@ -17,7 +18,5 @@ export async function survivingDependentWarnings(
   const repository = openRepository({ directory: topOfSearch(roots.path), env, evaluator: "full", stages });
   const picture = new Picture(await repository.rootsOfAll(roots.path), { scanner: repository.scanner });
   const dependents = picture.roots.has(name) ? await dependentsOfRoots(picture, [name], { withIgnoring: true }) : [];
-  if (dependents.length === 0) return [];
-  const detail = `${name} is destroyed, but these dependents are not selected: ${dependents.toSorted().join(", ")}.`;
-  return [{ severity: "warning", summary: "Other roots depend on this one", detail }];
+  return leftDependentWarnings(name, dependents);
 }

@@ -2,8 +2,9 @@ import { invariant } from "@landform/diagnostics";
 import { noProgressErrors } from "@landform/engine";
 import { guardAutoApproval, type Policies, reviewPlan, runRounds, type Verdict } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
-import type { RootsRun } from "../root.js";
+import type { RootSet, RootsRun } from "../root.js";
 import { isUnplanned, type RootPlan, type RootsPlan } from "../roots-plan.js";
+import { deleteStageStates } from "../stages/delete-stage-states.js";
 import { hasStopped, type RootOutcome } from "./apply-root.js";
 import { applyRound, type RootsProgress } from "./apply-round.js";
 import { checkPolicies } from "./check-roots.js";
@@ -18,6 +19,8 @@ export interface RootsResult {
 }
 
 export interface RootsReview {
+  /** The roots that the plan was made from. */
+  readonly set: RootSet;
   readonly policies: Policies;
   /** Called with each round's plan and its policy results, whether or not it can be applied. */
   readonly onPlan?: (plan: RootsPlan) => Promise<void>;
@@ -39,7 +42,7 @@ export interface RootsReview {
   readonly replan?: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
 }
 
-/** Review and apply a plan, and then further rounds until no root waits or one fails. */
+/** Review and apply a plan, and then further rounds until no root waits or one fails. A destroy ends its stages. */
 export async function applyRoots(first: RootsPlan, review: RootsReview, run: RootsRun): Promise<RootsResult> {
   const outcomes = new Map<string, RootOutcome>();
   const applied: RootPlan[] = [];
@@ -84,6 +87,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
     },
   });
   reportNoProgress(stalled, run);
+  if (!(await deleteStageStates(first, review.set, run)) && status === "complete") status = "failed";
   const roots = [...outcomes.values()];
   return stalled.length > 0 ? { status: "failed", roots, stalled: stalled.map(({ name }) => name) } : { status, roots };
 }

@@ -1,4 +1,6 @@
+import type { Diagnostic } from "@landform/diagnostics";
 import { abbreviatedNameList } from "@landform/repository/roots";
+import type { RootsRun } from "../root.js";
 import { dependentsOfRoots } from "./related-roots.js";
 import type { SelectedRoots } from "./select-roots.js";
 
@@ -24,17 +26,25 @@ export async function staleDependentNotes(
   ];
 }
 
-/** A note that names the roots which depend on `destroyed`, directly or not, but are not destroyed with it. */
+/**
+ * A note that names the roots which depend on `destroyed`, directly or not, but are not destroyed with it.
+ * A run that shows no notes gets a warning too.
+ */
 export async function survivingDependentNotes(
   destroyed: string,
   set: SelectedRoots,
   selected: ReadonlySet<string>,
+  run: Pick<RootsRun, "report" | "showsNotes">,
 ): Promise<readonly string[]> {
   const reached = await dependentsOfRoots(set.picture, [destroyed], { withIgnoring: true });
-  return noteWithNames(
-    "It is destroyed, but these dependents are not selected",
-    reached.filter((each) => !selected.has(each)),
-  );
+  const left = reached.filter((each) => !selected.has(each));
+  if (!run.showsNotes) run.report(undefined, leftDependentWarnings(destroyed, left));
+  return noteWithNames("It is destroyed, but these dependents are not selected", left);
+}
+
+export function leftDependentWarnings(destroyed: string, dependents: readonly string[]): readonly Diagnostic[] {
+  const details = noteWithNames(`${destroyed} is destroyed, but these dependents are not selected`, dependents);
+  return details.map((detail) => ({ severity: "warning", summary: "Other roots depend on this one", detail }));
 }
 
 function noteWithNames(text: string, names: readonly string[]): readonly string[] {

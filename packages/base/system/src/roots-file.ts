@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { ancestorsOf } from "@landform/system";
+import { ancestorsOf } from "./is-within.js";
 
 /** A cheap test, so that commands without a roots file do not load the code for many roots. */
 export function isBelowRootsFile(directory: string): boolean {
