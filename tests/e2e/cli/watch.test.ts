@@ -26,6 +26,10 @@ function start(box: Sandbox, argv: readonly string[]) {
       printed = "";
       return text;
     },
+    async errors(): Promise<string> {
+      child?.kill("SIGINT");
+      return (await ended).stderr;
+    },
     pressEnter: () => child?.stdin?.write("\n"),
     async interrupt(): Promise<number | null> {
       child?.kill("SIGINT");
@@ -51,6 +55,14 @@ describe("-watch", () => {
     expect(await watch.next()).toMatch(/Reading remote objects again\..*Same as the previous plan\./s);
     expect(await watch.interrupt()).toBe(0);
     expect([readdirSync(box.directory), box.read("terraform.tfstate")]).toEqual(before);
+  });
+
+  it("makes no plan with the variable file of another environment", async () => {
+    const rootsFile = `root "." {\n  for_each = ["dev", "prod"]\n  workspace = each.key\n  var_files = ["\${each.key}.tfvars"]\n}`;
+    const box = sandbox({ ...web("1"), "landform.roots.hcl": rootsFile, "dev.tfvars": "", "prod.tfvars": "" });
+    const watch = start(box, ["-root=@prod", "plan", "-watch", "-var-file=dev.tfvars"]);
+    expect(await watch.next()).toContain("No plan.");
+    expect(await watch.errors()).toContain("Variable file of another environment");
   });
 
   it("follows a Terragrunt unit's source, its include and the files that its module reads", async () => {

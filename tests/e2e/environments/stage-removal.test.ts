@@ -143,6 +143,12 @@ it("gives a stage no advice that applies its branch to a shared root", async () 
   }
 });
 
+it("tells a stage to have a shared root deployed that has never been applied", async () => {
+  const { run } = project(filesOf(guide));
+  for (const command of ["plan -all -root=@pr-1", "-root=app@pr-1 plan"])
+    expect(await run(command, 1)).toContain("network@dev is shared and not deployed.");
+});
+
 it("shows how a stage reads the remote state of the environment that it copies", async () => {
   const files = filesOf(guide);
   const reader = (workspace) => `data "terraform_remote_state" "network" {

@@ -56,6 +56,15 @@ describe("where the key selects the workspaces", () => {
     expect(server.requests.filter(({ name }) => name?.endsWith(".tfstate"))).toEqual([]);
   });
 
+  it("thaws those that have no state", async () => {
+    const { locks, run } = await inBucket(environments, []);
+    for (const TF_WORKSPACE of ["new", "pr-7"])
+      await run("state locks -all -root=@dev -freeze=INC-1", 0, { TF_WORKSPACE });
+    expect(await locks("")).toEqual(expect.arrayContaining(["app new frozen", "app@pr-7 pr-7 frozen"]));
+    expect(await locks("-thaw")).toEqual(expect.arrayContaining(["app new unlocked", "app@pr-7 pr-7 unlocked"]));
+    expect(await locks("")).toEqual(["app@dev dev unlocked", "app@prod prod unlocked", "app default unlocked"]);
+  });
+
   it("covers stages, unless -root names an environment or leaves one out", async () => {
     const { locks, run } = await inBucket(environments, ["pr-7/app", "pr-8/app", "old/app"]);
     const [dev, prod, seven, eight] = ["dev", "prod", "pr-7", "pr-8"].map((name) => `app@${name} ${name} unlocked`);

@@ -31,6 +31,8 @@ export interface Backend {
 export interface ListOptions {
   /** Include states that may as well be other roots', because a migration must leave none behind. */
   readonly isExhaustive?: boolean;
+  /** Include those that have only a lock, where locks are objects beside the states. A freeze creates no state. */
+  readonly withLocked?: boolean;
 }
 
 interface WorkspaceList extends WithDiagnostics<readonly string[]> {

@@ -1,5 +1,5 @@
 export { argumentsOfReleases, withCurrentTypes, withTypesOfRelease } from "./arguments/release-arguments.js";
-export type { DeleteOptions } from "./backend.js";
+export type { DeleteOptions, ListOptions } from "./backend.js";
 export {
   type Backend,
   type BackendContext,

@@ -68,7 +68,9 @@ export async function showRootsPlan(
   if (format === "html") terminal.out(views.renderHtml(reviewed));
   else if (format === "markdown") terminal.out(views.renderMarkdown(reviewed));
   else terminal.out(`\n${views.renderSummary(reviewed, terminal)}`);
-  for (const { title, text, blocks } of adviceOnMissingBlocks(plan))
+  // The error of a refused rename has shown its block.
+  const roots = plan.roots.filter(({ status, likelyRename }) => !(status === "failed" && likelyRename?.isRefused));
+  for (const { title, text, blocks } of adviceOnMissingBlocks({ ...plan, roots }))
     say(`\n${terminal.style.bold(`${title}.`)} ${text}\n\n${blocks.split("\n").map(escapeLine).join("\n")}`);
   if (explanations !== undefined) say(`\n${explanationsText(explanations)}`);
 }

@@ -13,6 +13,7 @@ import type { PlanArguments } from "../arguments/plan-arguments.js";
 import type { CommandContext } from "../command.js";
 import { followingSecrets } from "../follow-secrets.js";
 import { projectOptions } from "../project-options.js";
+import { foreignVariableFiles } from "../state-owner.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { showExplanations } from "../views/present-plan.js";
 import { report } from "../views/report.js";
@@ -52,6 +53,7 @@ export async function watchOptions(job: Omit<WatchJob, "explains">, signal: Abor
     options: context.unitRounds ? explicitOptions(args) : args.options,
     policies: policyPaths,
     statePath: args.flags.state,
+    check: async (loaded) => (args.flags.state ? [] : foreignVariableFiles(context, loaded, args.variables)),
     prepare: (loaded) => completeRequest(context, loaded, signal),
     watch: (operation, work) => withOperationStatus(context, operation, work),
   };

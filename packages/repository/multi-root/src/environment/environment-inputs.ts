@@ -3,7 +3,7 @@ import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform
 import { formatValue } from "@landform/hcl";
 import type { ProjectOptions, VariableOption } from "@landform/project";
 import { readOutputs } from "../link/load-root.js";
-import { missingOutputError, secretNames } from "../link/upstream.js";
+import { isEmptyState, missingOutputError, secretNames } from "../link/upstream.js";
 import type { StoredOutputs } from "../loaded-root.js";
 import { openProjectForState } from "../moves/read-state.js";
 import { openRootsNamed } from "../open-roots.js";
@@ -42,9 +42,11 @@ export async function environmentInputs(
   for (const input of opened.value.roots.get(name)?.settings.inputs ?? []) {
     const { variable, root: source, output } = input;
     if (!read.has(source)) read.set(source, await storedOutputs(source, options, diags));
-    const { value: outputs, missingWorkspace } = read.get(source) ?? {};
+    const stored = read.get(source);
+    const { value: outputs, missingWorkspace } = stored ?? {};
+    const isEmpty = stored !== undefined && isEmptyState(stored);
     const value = outputs?.get(output)?.value;
-    if (value === undefined) missing.set(variable, missingOutputError(root, input, { missingWorkspace }));
+    if (value === undefined) missing.set(variable, missingOutputError(root, input, { missingWorkspace, isEmpty }));
     if (outputs === undefined || value === undefined) continue;
     values.set(variable, withoutMarksDeep(value).value);
     links.push({ kind: "variable", variable, root: source, output, secretOutputs: secretNames(outputs) });

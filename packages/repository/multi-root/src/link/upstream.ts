@@ -6,7 +6,7 @@ import { isApplyable } from "@landform/plan";
 import type { ProjectPlan } from "@landform/project";
 import { rootsFileName } from "@landform/repository";
 import { type RootSettings, rootError } from "@landform/repository/roots";
-import type { Outputs } from "../loaded-root.js";
+import type { Outputs, StoredOutputs } from "../loaded-root.js";
 import type { RootLink } from "../roots-plan.js";
 import { nullOfEncodedType } from "../secrets/other-states.js";
 import type { LinkedRoot } from "./link-roots.js";
@@ -25,6 +25,8 @@ export interface DependencyOutputs {
   readonly isUnread?: boolean;
   /** The name of the root's workspace, if there are no outputs because it does not exist. */
   readonly missingWorkspace?: string | undefined;
+  /** Its state has neither resources nor outputs. */
+  readonly isEmpty?: boolean;
   /** The root was planned in a workspace that only its apply will create, so there is no state to read yet. */
   readonly isOnlyPlanned?: boolean;
 }
@@ -53,6 +55,10 @@ export function plannedOutputs({ outputChanges, priorState }: ProjectPlan): Outp
     else outputs.set(name, { value: after, sensitive, concealed });
   }
   return outputs;
+}
+
+export function isEmptyState({ value, hasResources }: StoredOutputs): boolean {
+  return value?.size === 0 && !hasResources;
 }
 
 export function dependencyOutputsFromState(outputs: Outputs): DependencyOutputs {
@@ -129,17 +135,23 @@ export function missingOutputError(
   { variable, root, output }: Record<"variable" | "root" | "output", string>,
   {
     missingWorkspace,
+    isEmpty = false,
     alternative = "",
-  }: { readonly missingWorkspace?: string | undefined; readonly alternative?: string },
+  }: Pick<DependencyOutputs, "missingWorkspace" | "isEmpty"> & { readonly alternative?: string },
 ): Diagnostic {
-  const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it. ${missingOutputAdvice(settings, root, alternative)}`;
+  const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it. ${missingOutputAdvice(settings, root, { isEmpty, alternative })}`;
   return rootError("Missing output", detail + missingWorkspaceNote(missingWorkspace));
 }
 
 /** A stage runs a branch's code, so its advice must not lead to an apply of a declared environment, as `alternative` may. */
-function missingOutputAdvice({ isStage, instance }: RootSettings, source: string, alternative: string): string {
+function missingOutputAdvice(
+  { isStage, instance }: RootSettings,
+  source: string,
+  { isEmpty, alternative }: { readonly isEmpty: boolean; readonly alternative: string },
+): string {
   if (!isStage) return `Apply ${source} first${alternative}.`;
   if (source.endsWith(`@${instance}`)) return `Apply ${source} first.`;
+  if (isEmpty) return `${source} is shared and not deployed. Apply it first, from the branch that it is deployed from.`;
   return `${source} is shared, so do not deploy this branch there. Merge the change that adds the output, and wait until it is deployed. Or give each stage its own copy of that root, with on_demand in ${rootsFileName}.`;
 }
 

@@ -5,6 +5,7 @@ import {
   crossRootLinksFromConfiguration,
   type DependencyOutputs,
   dependencyOutputsFromState,
+  isEmptyState,
   unreadOutputs,
 } from "../link/upstream.js";
 import type { StoredOutputs } from "../loaded-root.js";
@@ -93,8 +94,12 @@ export class UpstreamRoots {
     const links = crossRootLinksFromConfiguration(root, await this.#dependencyOutputs(root, offers));
     const reading = this.#stored.get(root.name) ?? readOutputs(root, this.#run, links);
     this.#stored.set(root.name, reading);
-    const { value, missingWorkspace, diagnostics } = await reading;
-    const offer = { value: value && { ...dependencyOutputsFromState(value), missingWorkspace }, diagnostics };
+    const stored = await reading;
+    const { value, missingWorkspace, diagnostics } = stored;
+    const offer = {
+      value: value && { ...dependencyOutputsFromState(value), missingWorkspace, isEmpty: isEmptyState(stored) },
+      diagnostics,
+    };
     offers.set(root.name, offer);
     return offer;
   }

@@ -1,4 +1,4 @@
-import type { Backend } from "@landform/backends";
+import type { Backend, ListOptions } from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { openBackend, type Project } from "@landform/project";
 import { rootError } from "@landform/repository/roots";
@@ -21,11 +21,11 @@ export interface WorkspaceListing extends WithDiagnostics<RootWorkspaces | undef
 }
 
 /** List the workspaces in the backend of a root's project, without reading a state. A denied listing is an error. */
-export async function workspacesOfRoot(project: Project): Promise<WorkspaceListing> {
+export async function workspacesOfRoot(project: Project, options?: ListOptions): Promise<WorkspaceListing> {
   const backendAccess = { ...project.backendAccess, readOnly: true };
   const { value: backend, diagnostics: problems } = await openBackend({ ...project, backendAccess });
   if (backend === undefined) return { value: undefined, diagnostics: problems };
-  const { value: names, diagnostics, isDenied } = await backend.workspaces();
+  const { value: names, diagnostics, isDenied } = await backend.workspaces(options);
   if (isDenied) return { value: undefined, diagnostics: [listingDenied], isDenied };
   if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
   const mayBeShared = backend.mapping?.kind === "tags" || backend.mapping?.kind === "prefix";

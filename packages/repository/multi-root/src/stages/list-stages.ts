@@ -1,4 +1,4 @@
-import type { Backend } from "@landform/backends";
+import type { Backend, ListOptions } from "@landform/backends";
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Project } from "@landform/project";
@@ -75,7 +75,7 @@ function matches(pattern: string, name: string, { directory }: RootSet): boolean
 }
 
 /** The stages with a workspace that have the prefix of `sample`, whose name ends with `sampleSuffix`. */
-export async function stagesLike(sample: Root, roots: readonly Root[]): Promise<SampleListing> {
+export async function stagesLike(sample: Root, roots: readonly Root[], listing?: ListOptions): Promise<SampleListing> {
   const stem = sample.name.slice(0, -sampleSuffix.length);
   const failed = (reason: string, causes: readonly Diagnostic[] = []): Listing => ({
     value: [],
@@ -96,7 +96,9 @@ export async function stagesLike(sample: Root, roots: readonly Root[]): Promise<
     (root) => root.settings.instance === sample.settings.borrowsFrom && backendKeyOf(root) === backendKeyOf(sample),
   );
   const { project, isLoaded, diagnostics: gaps } = await loadRoot(lender ?? sample, new Set(), "graph");
-  const { value: workspaces, diagnostics } = isLoaded ? await workspacesOfRoot(project) : { diagnostics: gaps };
+  const { value: workspaces, diagnostics } = isLoaded
+    ? await workspacesOfRoot(project, listing)
+    : { diagnostics: gaps };
   if (workspaces === undefined) return failed("Correct the problem above, or name each one in full.", diagnostics);
 
   const value = workspaces.names

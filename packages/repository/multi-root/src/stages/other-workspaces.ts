@@ -38,6 +38,9 @@ export interface UnlistedWorkspaces {
   readonly isLasting: boolean;
 }
 
+/** A workspace may have been frozen before it had a state. */
+const listing = { withLocked: true };
+
 type Found = OtherWorkspace | UnlistedWorkspaces;
 
 /**
@@ -108,7 +111,7 @@ async function stagesOf(whole: readonly RootWithProject[], set: RootSet, limiter
     }));
   const samples = roots.filter((root) => root.settings.isStage && directories.has(pathOf(root)));
   const list = async (sample: Root): Promise<readonly Found[]> => {
-    const { value: stages, diagnostics, source } = await stagesLike(sample, roots);
+    const { value: stages, diagnostics, source } = await stagesLike(sample, roots, listing);
     const pattern = `${sample.name.slice(0, -sampleSuffix.length)}*`;
     if (source === undefined) return [{ kind: "unlisted", root: pattern, diagnostics, isLasting: true }];
     return stages.map(({ name, workspace }) => {
@@ -129,7 +132,7 @@ async function listedWorkspacesOf(whole: readonly RootWithProject[], limiter: Li
   const backendsOf = Map.groupBy(byBackend.values(), ({ root }) => pathOf(root));
   const list = async ({ root: own, project }: RootWithProject): Promise<readonly Found[]> => {
     const root = backendsOf.get(pathOf(own))?.length === 1 ? pathOf(own) : own.name;
-    const { value, diagnostics, isDenied = false } = await workspacesOfRoot(project);
+    const { value, diagnostics, isDenied = false } = await workspacesOfRoot(project, listing);
     if (value === undefined) return [{ kind: "unlisted", root, diagnostics, isLasting: isDenied }];
     const { backend, names, mayBeShared } = value;
     const kind = mayBeShared ? "uncertain" : "undeclared";

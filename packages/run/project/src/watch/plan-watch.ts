@@ -31,6 +31,8 @@ export interface WatchOptions {
   readonly policies?: readonly PolicySource[];
   /** `-state`. */
   readonly statePath?: string | undefined;
+  /** Errors about the project that only higher layers find. They prevent its plan. */
+  readonly check?: (project: Project) => Promise<readonly Diagnostic[]>;
   /** Completes the request for each plan, for what only higher layers know. */
   readonly prepare?: (
     project: Project,
@@ -222,6 +224,7 @@ export class PlanWatch {
       unsaved: disk.unsaved,
     });
     diags.addAll(given.diagnostics);
+    diags.addAll((await this.#options.check?.(loaded)) ?? []);
     const unknown = unknownVariables.map((name) => [name, { value: dynamicUnknown, source: "caller" }] as const);
     const wired = new Map<string, InputValue>([...unknown, ...givenValues]);
     const declared = new Map([...root.module.variables].filter(([name]) => !wired.has(name)));

@@ -8,7 +8,7 @@ import type { BackendContext, CreatedBackend } from "../backend.js";
 import { parseCustomerKey } from "../object-storage/customer-key.js";
 import { recordLocking } from "../object-storage/record-locking.js";
 import { sendAuthorized } from "../object-storage/rest-client.js";
-import { absent, mapResult, type Storage, withoutValue } from "../object-storage/storage.js";
+import { absent, lockedStates, mapResult, type Storage, withoutValue } from "../object-storage/storage.js";
 import { notConfigured, StorageBackend } from "../object-storage/storage-backend.js";
 import { GcsBucket, type GcsEncryption } from "./gcs-bucket.js";
 import { gcsHistory } from "./gcs-history.js";
@@ -80,10 +80,11 @@ async function readEncryption({ text }: Arguments, context: BackendContext): Pro
 function gcsStorage(bucket: GcsBucket, prefix: string, encryption: GcsEncryption): Storage {
   const folder = path.posix.join("/", prefix, "/").slice(1);
   return {
-    workspaces: async () =>
-      mapResult(await bucket.list(folder), (names) =>
-        names.filter((name) => name.endsWith(".tfstate")).map((name) => name.slice(0, -".tfstate".length)),
-      ),
+    workspaces: async ({ withLocked }) =>
+      mapResult(await bucket.list(folder), (names) => [
+        ...names.filter((name) => name.endsWith(".tfstate")).map((name) => name.slice(0, -".tfstate".length)),
+        ...(withLocked ? lockedStates(names, ".tflock") : []),
+      ]),
     workspace(workspace) {
       const name = `${folder}${workspace}.tfstate`;
       const lockName = `${folder}${workspace}.tflock`;

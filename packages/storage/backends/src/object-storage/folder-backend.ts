@@ -6,6 +6,7 @@ import { type Backend, type BackendContext, defaultWorkspace, type ListOptions }
 import { makeWorkspace } from "../make-workspace.js";
 import { problem } from "../remote-problems.js";
 import { cleanPrefix, type FolderLayout, stateKey } from "./folder-layout.js";
+import { lockedStates } from "./storage.js";
 
 export interface FolderStorage {
   readonly layout: FolderLayout;
@@ -29,7 +30,8 @@ export function folderBackend(storage: FolderStorage, context: BackendContext): 
     const listed = await storage.list(options);
     if (listed.kind !== "done") return { value: [defaultWorkspace], diagnostics: [problem(listed.message)] };
     const keys = listed.value.filter((key) => key.startsWith(folder) && key !== keyOf(defaultWorkspace));
-    const own = keys.filter((key) => keyOf(folderOf(key)) === key).map(folderOf);
+    const states = [...keys, ...(options.withLocked ? lockedStates(keys, ".tflock") : [])];
+    const own = states.filter((key) => keyOf(folderOf(key)) === key).map(folderOf);
     const value = [...new Set([defaultWorkspace, ...own.sort(compareStrings)])];
     return { value, selectable: keys.filter(storage.showsWorkspace).map(folderOf), diagnostics: [] };
   };

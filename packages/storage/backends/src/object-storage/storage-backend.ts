@@ -1,7 +1,7 @@
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { isFreeze, isStateConflict, type StateLocking, StateManager, type StateStore } from "@landform/state";
-import type { DeleteOptions } from "../backend.js";
+import type { DeleteOptions, ListOptions } from "../backend.js";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { loadingProblem, problem, sideObjectsRemain } from "../remote-problems.js";
 import { inTurn, type Storage, type WorkspaceStorage } from "./storage.js";
@@ -24,8 +24,8 @@ export class StorageBackend implements Backend {
     this.#context = context;
   }
 
-  async workspaces(): Promise<WithDiagnostics<readonly string[]>> {
-    const listed = await this.#storage.workspaces();
+  async workspaces(options: ListOptions = {}): Promise<WithDiagnostics<readonly string[]>> {
+    const listed = await this.#storage.workspaces(options);
     if (listed.kind !== "done") return { value: [defaultWorkspace], diagnostics: [problem(listed.message)] };
     return { value: [...new Set([defaultWorkspace, ...listed.value.toSorted(compareStrings)])], diagnostics: [] };
   }

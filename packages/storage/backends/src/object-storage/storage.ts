@@ -8,13 +8,14 @@ import type {
   StoreResult,
   UnlockResult,
 } from "@landform/state";
+import type { ListOptions } from "../backend.js";
 
 /** What a backend on an object store implements. `StorageBackend` adds the rules that they share. */
 export interface Storage {
   /** Terraform can release a lock of the default workspace that has no state, so locking stores no empty one. */
   readonly locksWithoutState?: boolean;
   /** The workspaces that have a state object, in any order and possibly repeated. */
-  workspaces(): Promise<StoreResult<readonly string[]>>;
+  workspaces(options: ListOptions): Promise<StoreResult<readonly string[]>>;
   /** A string says why the service cannot hold a workspace of this name. */
   workspace(name: string): WorkspaceStorage | string;
 }
@@ -100,6 +101,11 @@ export async function allPages<T>(
     token = result.value.next;
   } while (token !== "");
   return done(pages.flat());
+}
+
+/** The keys of the states whose locks are among `keys`. A lock's key is that of its state and `suffix`. */
+export function lockedStates(keys: readonly string[], suffix: string): readonly string[] {
+  return keys.filter((key) => key.endsWith(suffix)).map((key) => key.slice(0, -suffix.length));
 }
 
 export function locked(id: string): LockAttempt {

@@ -2,7 +2,7 @@ import path from "node:path";
 import type { SideObjects } from "@landform/state";
 import type { Arguments } from "../arguments/read-arguments.js";
 import { recordLocking } from "../object-storage/record-locking.js";
-import { absent, mapResult, type Storage, withoutValue } from "../object-storage/storage.js";
+import { absent, lockedStates, mapResult, type Storage, withoutValue } from "../object-storage/storage.js";
 import { stateName } from "./oci-arguments.js";
 import { type Headers, noteHeader, type OciBucket } from "./oci-bucket.js";
 import { ociHistory } from "./oci-history.js";
@@ -24,7 +24,10 @@ export function ociStorage(bucket: OciBucket, given: Arguments): Storage {
   };
   return {
     locksWithoutState: true,
-    workspaces: async () => mapResult(await bucket.list(folder), (names) => names.flatMap(workspaceOf)),
+    workspaces: async ({ withLocked }) =>
+      mapResult(await bucket.list(folder), (names) =>
+        [...names, ...(withLocked ? lockedStates(names, ".lock") : [])].flatMap(workspaceOf),
+      ),
     workspace(workspace) {
       const name = stateName(key, prefix, workspace);
       const lockName = `${name}.lock`;

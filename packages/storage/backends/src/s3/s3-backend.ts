@@ -2,9 +2,10 @@ import { compareStrings } from "@landform/cty";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { type AwsSession, isAwsProblem, openAwsSession } from "@landform/http";
 import type { StateStore } from "@landform/state";
-import type { DeleteOptions } from "../backend.js";
+import type { DeleteOptions, ListOptions } from "../backend.js";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { makeWorkspace } from "../make-workspace.js";
+import { lockedStates } from "../object-storage/storage.js";
 import { problem } from "../remote-problems.js";
 import { readStateBytes } from "../state-size.js";
 import type { DynamoTable } from "./dynamo-table.js";
@@ -44,7 +45,7 @@ class S3Backend implements Backend {
     this.#bucket = new S3Bucket(session, settings, context.patience);
   }
 
-  async workspaces(): ReturnType<Backend["workspaces"]> {
+  async workspaces({ withLocked }: ListOptions = {}): ReturnType<Backend["workspaces"]> {
     const { workspacePrefix, bucket } = this.#settings;
     const prefix = workspacePrefix === "" ? "" : `${workspacePrefix}/`;
     const keys = await this.#bucket.list(prefix);
@@ -53,7 +54,8 @@ class S3Backend implements Backend {
       if (keys.code === "AccessDenied") return { value: [defaultWorkspace], diagnostics: [], isDenied: true };
       return { value: [defaultWorkspace], diagnostics: [problem(bucketProblem(keys, bucket))] };
     }
-    const names = keys.flatMap((key) => this.#workspaceOf(key, prefix));
+    const states = new Set([...keys, ...(withLocked ? lockedStates(keys, ".tflock") : [])]);
+    const names = [...states].flatMap((key) => this.#workspaceOf(key, prefix));
     return { value: [defaultWorkspace, ...names.sort(compareStrings)], diagnostics: [] };
   }
 
