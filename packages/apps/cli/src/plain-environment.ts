@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { isBelowRootsFile, takeFlags } from "@landform/system";
 import type { CommandContext } from "./command.js";
+import { hasTrait } from "./command-traits.js";
 
 const usesState =
   /^(?:plan|apply|destroy|refresh|import|console|drift|adopt|moves|why|query|output|show|taint|untaint|force-unlock|state_.+)$/;
-const usesOnlyPackages = /^(?:types|validate|test|providers_(?:lock|mirror))$/;
 
 /** The context for a command without `-root` and `-all`, which takes the directory's declared environments into account. Undefined after an error. */
 export async function plainCommandContext(
@@ -14,9 +14,10 @@ export async function plainCommandContext(
 ): Promise<CommandContext | undefined> {
   // `show -all` runs the plain command in each root.
   const isSelected = context.dialect.target?.root !== undefined;
-  if (isSelected || !(usesState.test(name) || usesOnlyPackages.test(name)) || !isBelowRootsFile(".")) return context;
+  if (isSelected || !(usesState.test(name) || hasTrait(name, "borrowsPackages")) || !isBelowRootsFile("."))
+    return context;
   // A saved plan says itself which state it is for.
-  if (/^(?:apply|show)$/.test(name) && endsInFile(args)) return context;
+  if (hasTrait(name, "takesPlan") && endsInFile(args)) return context;
   const { reportUndeclaredState, withInstalledEnvironment } = await import("./groups/all-roots.js");
   return usesState.test(name) ? reportUndeclaredState(context, args) : withInstalledEnvironment(context);
 }

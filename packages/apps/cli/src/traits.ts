@@ -19,6 +19,7 @@ type Detail =
   | "writes" // Read-only mode refuses it, with the reason in `writing-commands.ts`.
   | "leavesState" // It locks the state only to read it, so it never brings back a destroyed stage either.
   | "evaluates" // It evaluates the configuration, and so needs the outputs of other roots.
+  | "takesPlan" // Its operand may be a saved plan.
   | "applies" // It applies a plan.
   | "selectsWorkspace" // A user needs it in order to leave an invalid workspace.
   // The dialect
@@ -29,6 +30,7 @@ type Detail =
   | "ownRoot" // It selects among many roots with a `-root` of its own.
   | "noRoot" // It has no use for an environment, so `-root` cannot follow its name.
   | "opensEnvironment" // It takes only the name of the environment of `-root`.
+  | "borrowsPackages" // Without `-root`, it uses the providers and modules that an environment has installed.
   | "quietOverrides" // It is about the code, so it does not say that a variable redirects the state.
   | "onlySelected" // With `-all`, it needs no root besides the selected ones and their dependencies.
   // Terragrunt units

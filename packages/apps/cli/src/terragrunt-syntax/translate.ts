@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { ProcessEnvironment } from "@landform/system";
 import { operandsLast, type ReaderOptions, UnreadableFilters, withRenamedVariables } from "@landform/terragrunt";
+import { hasTrait } from "../command-traits.js";
 import { allFilters, type Options, storedFilters, typedFilters } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
@@ -126,7 +127,7 @@ export async function translateTerragrunt(argv: readonly string[], original: Pro
       ...leading.filter((word) => !/^--?(?:chdir=|no-color$)/.test(word)),
       ...head,
       ...added,
-      ...(/^(?:apply|show)$/.test(name) ? operandsLast(passed) : passed),
+      ...(hasTrait(name, "takesPlan") ? operandsLast(passed) : passed),
       ...targets,
     ],
   };

@@ -99,8 +99,8 @@ async function runAsUnit(
   process.chdir(directory);
   const extra = takeViewFlags(usableArguments(command, args, unit.args));
   const merged = args.toSpliced(preset, 0, ...extra.rest);
-  // The extra arguments of these commands may end in a saved plan.
-  const allArguments = /^(?:apply|show)$/.test(name) && extra.rest.length > 0 ? operandsLast(merged) : merged;
+  // The extra arguments may end in a saved plan.
+  const allArguments = hasTrait(name, "takesPlan") && extra.rest.length > 0 ? operandsLast(merged) : merged;
   let printed = "";
   const own = withTarget(dialect, context.dialect.target);
   const inner: CommandContext = {
