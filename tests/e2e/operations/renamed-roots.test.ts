@@ -37,7 +37,7 @@ it.skipIf(!haveTerraform)(
     expect((await terraform("init")).code).toBe(0);
     expect((await run("-chdir=new plan -no-color")).stderr).toContain("Error: Objects would be created twice");
     const refused = await run("plan -all -no-color");
-    expect((refused.stdout + refused.stderr).match(/moved \{/g)).toHaveLength(1);
+    expect((refused.stdout + refused.stderr).match(/\bmoved \{/g)).toHaveLength(1);
     expect((await run("moves -all -write")).stdout).toContain("These blocks keep 3 objects.");
     expect(box.read("landform.roots.hcl")).toBe('moved {\n  from = "old"\n  to   = "new"\n}\n');
     const resourcesOf = (text) => JSON.parse(text ?? "{}").resources ?? [];

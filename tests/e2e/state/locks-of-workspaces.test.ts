@@ -60,9 +60,13 @@ describe("where the key selects the workspaces", () => {
     const { locks, run } = await inBucket(environments, []);
     for (const TF_WORKSPACE of ["new", "pr-7"])
       await run("state locks -all -root=@dev -freeze=INC-1", 0, { TF_WORKSPACE });
-    expect(await locks("")).toEqual(expect.arrayContaining(["app new frozen", "app@pr-7 pr-7 frozen"]));
+    expect(await locks("-root=app")).toEqual(expect.arrayContaining(["app new frozen", "app@pr-7 pr-7 frozen"]));
     expect(await locks("-thaw")).toEqual(expect.arrayContaining(["app new unlocked", "app@pr-7 pr-7 unlocked"]));
-    expect(await locks("")).toEqual(["app@dev dev unlocked", "app@prod prod unlocked", "app default unlocked"]);
+    expect(await locks("-root=app")).toEqual([
+      "app@dev dev unlocked",
+      "app@prod prod unlocked",
+      "app default unlocked",
+    ]);
   });
 
   it("covers stages, unless -root names an environment or leaves one out", async () => {

@@ -1,6 +1,13 @@
 import { type Diagnostic, escapeLine } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
-import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/multi-root";
+import type {
+  RootExplanation,
+  RootOutcome,
+  RootPlan,
+  RootsPlan,
+  RootsProgress,
+  RootsResult,
+} from "@landform/multi-root";
 import { adviceOnMissingBlocks, hasChanges, reviewedRoots, rootsDocument } from "@landform/multi-root";
 import type { ReviewedPlan } from "@landform/plan-view/review";
 import { formatSeconds, loadReviewViews, planSchemas, secretInPlan, standingLines } from "@landform/project";
@@ -63,16 +70,30 @@ export async function showRootsPlan(
   if (plan.roots.length === 0 && plan.removed === undefined && format !== "html")
     return terminal.out("No root is selected.\n");
   const views = await loadReviewViews();
-  const reviewed = await reviewedRoots(plan, { view: format === "text" ? "summary" : format });
+  const reviewed = await reviewedRoots(format === "text" ? withShortRenameErrors(plan) : plan, {
+    view: format === "text" ? "summary" : format,
+  });
   if (format === "text") await showDiffs(context, plan, reviewed);
   if (format === "html") terminal.out(views.renderHtml(reviewed));
   else if (format === "markdown") terminal.out(views.renderMarkdown(reviewed));
   else terminal.out(`\n${views.renderSummary(reviewed, terminal)}`);
-  // The error of a refused rename has shown its block.
-  const roots = plan.roots.filter(({ status, likelyRename }) => !(status === "failed" && likelyRename?.isRefused));
+  const roots = plan.roots.filter((root) => !isRefusedRename(root));
   for (const { title, text, blocks } of adviceOnMissingBlocks({ ...plan, roots }))
     say(`\n${terminal.style.bold(`${title}.`)} ${text}\n\n${blocks.split("\n").map(escapeLine).join("\n")}`);
   if (explanations !== undefined) say(`\n${explanationsText(explanations)}`);
+}
+
+/** Its error has the blocks for the roots file, and has been reported already. */
+function isRefusedRename({ status, likelyRename }: RootPlan): boolean {
+  return status === "failed" && likelyRename?.isRefused === true;
+}
+
+function withShortRenameErrors(plan: RootsPlan): RootsPlan {
+  const shorten = (root: RootPlan): RootPlan => ({
+    ...root,
+    findings: root.findings.map((each) => ({ ...each, detail: each.detail.split("\n\n")[0] ?? "" })),
+  });
+  return { ...plan, roots: plan.roots.map((root) => (isRefusedRename(root) ? shorten(root) : root)) };
 }
 
 /** Print the changes that several roots have once, and then the rest of each root's plan. */
