@@ -1,7 +1,6 @@
 import path from "node:path";
 import type { ProcessEnvironment } from "@landform/system";
 import { operandsLast, type ReaderOptions, UnreadableFilters, withRenamedVariables } from "@landform/terragrunt";
-import { hasTrait } from "../command-traits.js";
 import { allFilters, type Options, storedFilters, typedFilters } from "./filters.js";
 import { splitOptions, takeOption, variableOf } from "./options.js";
 
@@ -127,7 +126,7 @@ export async function translateTerragrunt(argv: readonly string[], original: Pro
       ...leading.filter((word) => !/^--?(?:chdir=|no-color$)/.test(word)),
       ...head,
       ...added,
-      ...(hasTrait(name, "takesPlan") ? operandsLast(passed) : passed),
+      ...(/^(?:apply|show)$/.test(name) ? operandsLast(passed) : passed),
       ...targets,
     ],
   };
