@@ -57,9 +57,11 @@ describe("where the key selects the workspaces", () => {
   });
 
   it("thaws those that have no state", async () => {
-    const { locks, run } = await inBucket(environments, []);
-    for (const TF_WORKSPACE of ["new", "pr-7"])
-      await run("state locks -all -root=@dev -freeze=INC-1", 0, { TF_WORKSPACE });
+    const earlier = 'root "app" {\n  for_each = ["dev", "prod", "new", "pr-7"]\n  workspace = each.key\n}\n';
+    const { locks, box, server } = await inBucket(earlier, []);
+    await locks("-freeze=INC-1");
+    for (const name of [...server.objects.keys()]) if (name.endsWith(".tfstate")) server.objects.delete(name);
+    box.write({ "landform.roots.hcl": environments });
     expect(await locks("-root=app")).toEqual(expect.arrayContaining(["app new frozen", "app@pr-7 pr-7 frozen"]));
     expect(await locks("-thaw")).toEqual(expect.arrayContaining(["app new unlocked", "app@pr-7 pr-7 unlocked"]));
     expect(await locks("-root=app")).toEqual([
