@@ -82,7 +82,9 @@ describe("a destroy with the dependencies of app", { timeout: 60_000 }, () => {
     const opened = await openAll({ directory, env: quietEnv });
     const plan = await opened.plan({ mode: "destroy", roots, withDependencies: true });
     expect(plan.roots.map(({ name }) => name)).toEqual(want);
-    expect(plan.warnings.map(({ detail }) => detail)).toEqual(said ? [expect.stringContaining(said)] : []);
+    // That one names the declared dependents of what is destroyed, whatever their states have.
+    const warnings = plan.warnings.filter(({ summary }) => summary !== "Other roots depend on this one");
+    expect(warnings.map(({ detail }) => detail)).toEqual(said ? [expect.stringContaining(said)] : []);
     expect(existsSync(path.join(directory, "web/terraform.tfstate.d/dev"))).toBe(false);
   });
 });
