@@ -28,6 +28,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
     typeImports: [
       { from: "operation.ts", to: "graph/shared-graphs.ts" },
       { from: "operation.ts", to: "providers/limits/resource-limit.ts" },
+      { from: "operation.ts", to: "providers/limits/shared-places.ts" },
       { from: "operation.ts", to: "providers/mocks/mocks.ts" },
       { from: "operation.ts", to: "providers/provider-inputs.ts" },
       { from: "operation.ts", to: "providers/provisioner-instances.ts" },

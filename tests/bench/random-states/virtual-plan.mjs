@@ -27,7 +27,7 @@ export async function virtualPlan({ blocks, code = "", call, context }) {
     workspace: "default",
     directories: { cwd: "/project", root: "." },
     parallelism: 10,
-    wideReads: { providers: new Set([`${registryHost}/hashicorp/aws`]), isAlone: () => true },
+    wideReads: { providers: new Set([`${registryHost}/hashicorp/aws`]) },
     ...context,
   };
   const backend = { type: "local", config: emptyObjectValue, workspace: "default" };

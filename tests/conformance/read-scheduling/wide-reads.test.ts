@@ -134,15 +134,6 @@ describe("the brake", () => {
     const answer = ({ kind, type, id }) => (kind === "read" && type === "aws_s3_bucket" ? ofBucket(id) : {});
     expect((await run({ blocks, answer })).brake).toBeUndefined();
   });
-
-  it("comes on when another plan starts", async () => {
-    const providers = new Set(["registry.terraform.io/hashicorp/aws"]);
-    const { brake, peak } = await run({
-      context: { wideReads: { providers, isAlone: () => performance.now() < 500 } },
-    });
-    expect(brake.cause).toBe("otherPlan");
-    expect(peak(/./, brake.at)).toBe(10);
-  });
 });
 
 it("gives a service with slow reads no fewer than five places", async () => {

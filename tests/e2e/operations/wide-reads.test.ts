@@ -69,11 +69,15 @@ async function repositoryWith(version: string) {
   return { box, peakOf };
 }
 
-it("reads widely by default, and at most ten at once with any limit or beside another root", async () => {
+it("reads widely by default, also beside another root, and at most ten at once with any limit", async () => {
   const { box, peakOf } = await repositoryWith("5.42.0");
-  for (const line of ["-chdir=a plan", "plan -all -root-parallelism=1"])
+  for (const line of ["-chdir=a plan", "plan -all -root-parallelism=1", "plan -all"])
     expect(await peakOf(line, { AWAITED_READS: "16" }), line).toBe(16);
-  for (const line of ["-chdir=a plan -parallelism=10", "-chdir=a plan -parallelism-for=aws_vpc=1", "plan -all"])
+  for (const line of [
+    "-chdir=a plan -parallelism=10",
+    "-chdir=a plan -parallelism-for=aws_vpc=1",
+    "plan -all -parallelism=10",
+  ])
     expect(await peakOf(line), line).toBeLessThanOrEqual(10);
   const override = { TF_CLI_CONFIG_FILE: path.join(box.directory, "override.tfrc") };
   expect(await peakOf("-chdir=a plan", override)).toBeLessThanOrEqual(10);

@@ -7,7 +7,6 @@ export type { OtherWorkspaces, PlannedWorkspace, WorkspaceDependency } from "@la
 export {
   acceptInKept,
   addressesLeftToReplace,
-  announcePlan,
   chooseDialect,
   declaredOptions,
   discardInKept,

@@ -47,6 +47,7 @@ export { type QueryRequest, query } from "./operations/query.js";
 export { validate } from "./operations/validate.js";
 export { validateModule } from "./operations/validate-module.js";
 export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
+export { SharedPlaces } from "./providers/limits/shared-places.js";
 export { providerFacts } from "./providers/provider-facts.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
 export type { ConfiguredProvider } from "./providers/provider-instances.js";

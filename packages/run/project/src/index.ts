@@ -195,7 +195,6 @@ export {
   type RunOptions,
   validateProject,
 } from "./run-operation.js";
-export { announcePlan } from "./running-plans.js";
 export {
   concealedOutputs,
   concealedState,

@@ -1,10 +1,12 @@
 import { compareVersions, formatProvider, type Provider, parseVersion } from "@landform/addrs";
-import { type OperationContext, providerFacts } from "@landform/engine";
+import { type OperationContext, providerFacts, SharedPlaces } from "@landform/engine";
 import { defaultParallelism } from "./flags/limit-flags.js";
 import { landformSwitch } from "./landform-switch.js";
 import type { Project } from "./project.js";
 import type { LimitOptions } from "./request-options.js";
-import type { RunningPlan } from "./running-plans.js";
+
+/** Plans that use a cloud at the same time share its quotas, whichever caller in this process has started them. */
+const places = new SharedPlaces();
 
 /** The limit for refreshes, if `landform.hcl` raises it. A `parallelism` that the caller gives counts for all calls. */
 export async function raisedReadParallelism(
@@ -15,15 +17,14 @@ export async function raisedReadParallelism(
   return setting !== undefined && setting > defaultParallelism ? setting : undefined;
 }
 
-/** The limits for the refreshes of a plan that is announced as `running`. */
+/** The limits for the refreshes of a plan. */
 export async function readLimitsOf(
   project: Project,
   options: LimitOptions,
-  { isAlone }: RunningPlan,
 ): Promise<Pick<OperationContext, "readParallelism" | "wideReads">> {
   const providers = new Set(widelyReadProviders(project).map(formatProvider));
-  if (providers.size > 0 && isAlone() && !(await hasOwnLimit(project, options)))
-    return { wideReads: { providers, isAlone } };
+  if (providers.size > 0 && !(await hasOwnLimit(project, options)))
+    return { wideReads: { providers, places, env: project.env } };
   return { readParallelism: await raisedReadParallelism(project, options) };
 }
 

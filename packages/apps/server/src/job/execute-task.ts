@@ -1,13 +1,6 @@
 import path from "node:path";
 import type { ApplySettings, LandformPlan, LandformProject, OpenOptions, PlanSettings } from "landform";
-import {
-  addressesLeftToReplace,
-  announcePlan,
-  contentOf,
-  declaredOptions,
-  findTiedChanges,
-  openIgnoring,
-} from "landform/internal";
+import { addressesLeftToReplace, contentOf, declaredOptions, findTiedChanges, openIgnoring } from "landform/internal";
 import { wavesOf, withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
@@ -103,8 +96,6 @@ async function execute(
   recovery: LandformPlan["warnings"],
 ): Promise<Outcome> {
   const { task, channel } = job;
-  // The runs of other workspaces share the cloud's quotas, and are in other processes.
-  using _otherRuns = announcePlan();
   if (task.action === "plan") {
     const linked =
       task.keepsReview || task.keepsPlan

@@ -2,7 +2,6 @@ import { Limiter } from "@landform/dag";
 import { DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { expandComponentsOfPlan } from "@landform/engine";
 import { driftedObjects } from "@landform/plan";
-import { announcePlan } from "@landform/project";
 import type { PlanWatch, WatchedPlan } from "@landform/project/watch";
 import type { Draft, FileChange } from "../files/draft.js";
 import type { ProvedDraft } from "../files/write-draft.js";
@@ -85,7 +84,6 @@ export async function keepDrift(
     const idTests: ((word: string) => boolean)[] = [];
     const mask = (file: FileChange) =>
       maskFile(file, { texts, sources, isKnownId: (word) => idTests.some((test) => test(word)) });
-    using _otherRoots = targets.length > 1 && parallelism > 1 ? announcePlan() : undefined;
     const waiting = [...targets];
     const limiter = new Limiter(parallelism);
     while (waiting.length > 0) {

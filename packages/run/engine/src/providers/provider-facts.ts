@@ -22,6 +22,14 @@ export interface WideReadFacts {
   readonly defaultService: string;
   /** The types whose read has an effect, and must not be repeated. */
   readonly actingTypes: readonly string[];
+  /** The first of the `sources` that is set tells accounts apart: an argument's path, or an environment variable. */
+  readonly account: {
+    readonly sources: readonly string[];
+    /** Finds the account's own name in a source, so that all of its roles count as one. */
+    readonly id: RegExp;
+  };
+  /** Each region has its own quotas, except those of the `globalServices`. */
+  readonly region: { readonly sources: readonly string[]; readonly globalServices: readonly string[] };
 }
 
 const aws: ProviderFacts = {
@@ -78,6 +86,23 @@ const aws: ProviderFacts = {
     // Its types start with about thirty different words.
     defaultService: "ec2",
     actingTypes: ["aws_ecs_task_execution", "aws_lambda_invocation"],
+    account: {
+      sources: [
+        "allowed_account_ids",
+        "assume_role.role_arn",
+        "assume_role_with_web_identity.role_arn",
+        "access_key",
+        "profile",
+        "AWS_ACCESS_KEY_ID",
+        "AWS_PROFILE",
+        "AWS_ROLE_ARN",
+      ],
+      id: /\b\d{12}\b/,
+    },
+    region: {
+      sources: ["region", "AWS_REGION", "AWS_DEFAULT_REGION"],
+      globalServices: ["cloudfront", "iam", "organizations", "route53"],
+    },
   },
   takesMinutes: {
     aws_acm_certificate_validation: 2,

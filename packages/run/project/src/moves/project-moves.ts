@@ -8,7 +8,6 @@ import { selectionProblems } from "../providers/check-providers.js";
 import { registryMoves, translateProviders } from "../providers/translate-providers.js";
 import { readLimitsOf } from "../read-parallelism.js";
 import { operationContext, type PlanOptions, type RunOptions } from "../run-operation.js";
-import { announcePlan } from "../running-plans.js";
 import { withStrayErrors } from "../stray-errors.js";
 
 export interface MovesOptions extends RunOptions, Pick<PlanOptions, "foreseeRead"> {
@@ -27,8 +26,7 @@ export async function findProjectMoves(
   if (hasErrors(problems)) return { value: undefined, diagnostics: problems };
   const request = { ...options, priorState: translateProviders(project, state), backend: await backendInPlan(project) };
   const { foreseeRead } = options;
-  using running = announcePlan();
-  const limits = await readLimitsOf(project, options, running);
+  const limits = await readLimitsOf(project, options);
   const context = { ...operationContext(project, options), ...limits, ...(foreseeRead && { foreseeRead }) };
   const { value, diagnostics } = await withStrayErrors(project, () =>
     withLikelyPaths(project, context, state, (placed) => findMoves(placed, request)),

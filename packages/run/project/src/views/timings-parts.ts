@@ -4,7 +4,6 @@ import type { ApplyTimings, PlanTimings } from "@landform/engine";
 const brakeCauses = {
   slowReads: "reads became slow, as they do when a service throttles them",
   failedCall: "a call to the provider failed",
-  otherPlan: "another plan started, which may share the quotas",
   lowerRetries: "a provider configuration lowers the retries",
 };
 

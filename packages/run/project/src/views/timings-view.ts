@@ -50,7 +50,6 @@ export function timingsJson(timings: Timings): Readonly<Record<string, unknown>>
 const causeNames = {
   slowReads: "slow_reads",
   failedCall: "failed_call",
-  otherPlan: "other_plan",
   lowerRetries: "lower_retries",
 };
 

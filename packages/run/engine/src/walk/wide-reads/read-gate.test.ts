@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { pass, sleep, useFakeClock } from "../../../../../../tests/support/fake-clock.js";
+import { SharedPlaces } from "../../providers/limits/shared-places.js";
 import { ReadGate } from "./read-gate.js";
 
 useFakeClock();
@@ -10,12 +11,12 @@ const responses = {
   failed: { diagnostics: [{ severity: "error", summary: "Throttled", detail: "" }] },
 };
 
-function newGate({ isAlone = true } = {}) {
+function newGate(places) {
   const interrupt = new AbortController();
   const changes = [];
   const gate = new ReadGate({
     signal: interrupt.signal,
-    wideReads: { isAlone: () => isAlone },
+    wideReads: { places },
     onReadLimit: ({ kind, cause }) => changes.push(cause ?? kind),
   });
   const origin = performance.now();
@@ -32,7 +33,7 @@ function newGate({ isAlone = true } = {}) {
       return { ...responses[answer], answer };
     }
     const saysGone = kind === "read" ? ({ isGone }) => isGone === true : undefined;
-    const response = await gate.pass({ key: service, service, isActing }, { kind, send, saysGone });
+    const response = await gate.pass({ key: service, service, isActing, quota: service }, { kind, send, saysGone });
     return { starts, answer: response?.answer };
   }
 
@@ -50,9 +51,8 @@ describe("the limit", () => {
     { calls: 10, want: [10, []] },
     { calls: 11, want: [11, ["widened"]] },
     { calls: 30, want: [24, ["widened"]] },
-    { calls: 30, isAlone: false, want: [10, []] },
-  ])("of $calls calls to different services, alone: $isAlone", async ({ calls, isAlone, want }) => {
-    const { crowd, runningAfter, changes } = newGate({ isAlone });
+  ])("of $calls calls to different services", async ({ calls, want }) => {
+    const { crowd, runningAfter, changes } = newGate();
     void crowd(calls);
     expect([await runningAfter(0), changes]).toEqual(want);
   });
@@ -79,7 +79,7 @@ describe("the limit", () => {
     void crowd(60);
     await pass(0);
     gate.brake("lowerRetries");
-    gate.brake("otherPlan");
+    gate.brake("slowReads");
     expect([await runningAfter(1), gate.isBraked, changes]).toEqual([10, true, ["widened", "lowerRetries"]]);
   });
 
@@ -179,5 +179,66 @@ describe("long after a crowd", () => {
       [2, 2, 2, 1],
       ["widened", "failedCall"],
     ]);
+  });
+});
+
+describe("plans that share their places", () => {
+  function newPlans(count, places = new SharedPlaces()) {
+    const plans = Array.from({ length: count }, () => newGate(places));
+    const fill = (plan, calls, own) => Promise.all(Array.from({ length: calls }, () => plan.call(own)));
+    const runningAfter = (seconds) => pass(seconds).then(() => Promise.all(plans.map((plan) => plan.runningAfter(0))));
+    return { plans, places, fill, runningAfter };
+  }
+
+  it("each have 24 for different services", async () => {
+    const { plans, runningAfter } = newPlans(3);
+    for (const plan of plans) void plan.crowd(30);
+    expect(await runningAfter(0)).toEqual([24, 24, 24]);
+  });
+
+  it("have 20 for one service, and a free one goes to the plan with the fewest calls", async () => {
+    const { plans, fill, runningAfter } = newPlans(3);
+    void fill(plans[0], 10, { seconds: 5 });
+    void fill(plans[1], 30);
+    void fill(plans[2], 30);
+    expect([await runningAfter(0), await runningAfter(1)]).toEqual([
+      [10, 10, 0],
+      [10, 5, 5],
+    ]);
+  });
+
+  it.each([
+    { what: "usual reads", later: {}, want: 20 },
+    { what: "one slow read", later: { seconds: 5 }, want: 10 },
+    { what: "one slow read of another service", later: { seconds: 5, service: "other" }, want: 20 },
+  ])("have $want for a service after $what", async ({ later, want }) => {
+    const { plans, fill, runningAfter } = newPlans(2);
+    await ended(plans[0].call({ service: later.service }));
+    await ended(plans[0].call(later));
+    for (const plan of plans) void fill(plan, 10);
+    const [first, second] = await runningAfter(0);
+    expect(first + second).toBe(want);
+  });
+
+  it("start afresh once all have ended", async () => {
+    const {
+      plans: [slow],
+      places,
+    } = newPlans(1);
+    for (const seconds of [1, 5]) await ended(slow.call({ seconds }));
+    slow.gate.end();
+    const { plans, fill, runningAfter } = newPlans(2, places);
+    for (const plan of plans) void fill(plan, 10);
+    expect(await runningAfter(0)).toEqual([10, 10]);
+  });
+
+  it.each([
+    { others: 9, answers: ["failed"], want: { starts: [0], answer: "failed" } },
+    { others: 10, answers: ["failed", "found"], want: { starts: [0, 3], answer: "found" } },
+    { others: 10, answers: ["gone", "found"], want: { starts: [0, 3], answer: "found" } },
+  ])("repeat $answers beside $others calls of another plan", async ({ others, answers, want }) => {
+    const { plans, fill } = newPlans(2);
+    void fill(plans[0], others, { seconds: 3 });
+    expect(await ended(plans[1].call({ answers }))).toEqual(want);
   });
 });

@@ -1,24 +1,24 @@
 import { hasErrors, sleepUnlessEnded } from "@landform/diagnostics";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import type { OperationContext, ReadLimitChange } from "../../operation.js";
+import { Crowd, recoveryMs, usualLimit } from "../../providers/limits/crowd.js";
+import { SharedPlaces, type Sharer } from "../../providers/limits/shared-places.js";
 import type { GatedCall } from "../../resource/call-gate.js";
 import { type ReadKind, Strain } from "./strain.js";
 
 export const wideLimit = 24;
-/** Terraform's limit for all calls. No service gets more, and the brake returns to it. */
-const usualLimit = 10;
-
-/** How long a quota gets to recover from the calls beyond the usual limit. */
-const recoveryMs = 1000;
 
 /** What the calls for one type of one provider configuration share. */
 export interface CallTarget extends ReadKind {
   /** A read has an effect. */
   readonly isActing: boolean;
+  /** Names the service and its account. Calls with the same name share their places, also between plans. */
+  readonly quota?: string | undefined;
 }
 
 interface WaitingCall {
   readonly service: string;
+  readonly shared: Crowd;
   readonly start: () => void;
 }
 
@@ -29,30 +29,33 @@ type BrakeCause = Extract<ReadLimitChange, { kind: "braked" }>["cause"];
  *
  * 1. At most `wideLimit` run at once, and `usualLimit` for one service.
  * 2. Slow reads or a failure put on the brake, which returns to `usualLimit` for good.
- * 3. A response that the width may have caused is replaced by that of a *calm* call, which starts when no more than
- *    `usualLimit` have run for `recoveryMs`. A call that cannot be repeated is calm from the start.
+ * 3. A call also needs one of the places that its service has for all plans. One slow read narrows those for good.
+ * 4. A response that the width may have caused is replaced by that of a *calm* call, which starts when no more than
+ *    `usualLimit` have run for `recoveryMs`, both in the plan and in the service. A call that cannot be repeated is
+ *    calm from the start.
  */
-export class ReadGate {
+export class ReadGate implements Sharer {
   readonly #context: OperationContext;
   readonly #strain = new Strain();
   /** The limiters of the walk keep it short. */
   readonly #line: WaitingCall[] = [];
   readonly #runningByService = new Map<string, number>();
-  #running = 0;
-  #holds = 0;
-  #isBraked = false;
-  #hasBeenWide = false;
-  /** When the last crowd, which is more than `usualLimit` calls, has been over for `recoveryMs`. */
-  #calmFrom = Number.NEGATIVE_INFINITY;
+  readonly #own = new Crowd(wideLimit);
+  readonly #places: SharedPlaces;
   /** A repeat has failed too, so failures have a cause other than the width. */
   #hasRealFailure = false;
 
   constructor(context: OperationContext) {
     this.#context = context;
+    this.#places = context.wideReads?.places ?? new SharedPlaces();
+  }
+
+  get running(): number {
+    return this.#own.running;
   }
 
   get isBraked(): boolean {
-    return this.#isBraked;
+    return this.#own.isNarrowed;
   }
 
   /**
@@ -64,18 +67,23 @@ export class ReadGate {
   }
 
   brake(cause: BrakeCause): void {
-    if (this.#isBraked) return;
-    this.#isBraked = true;
-    if (this.#hasBeenWide) this.#context.onReadLimit?.({ kind: "braked", limit: usualLimit, cause });
+    if (this.isBraked) return;
+    this.#own.narrow();
+    if (this.#own.hasBeenWide) this.#context.onReadLimit?.({ kind: "braked", limit: usualLimit, cause });
   }
 
   /** Keep to the usual limit until the result is called. */
   hold(): () => void {
-    this.#holds++;
+    this.#own.hold();
     return () => {
-      this.#holds--;
-      this.#admit();
+      this.#own.release();
+      this.admit();
     };
+  }
+
+  /** The plan makes no more calls. */
+  end(): void {
+    this.#places.leave(this);
   }
 
   async pass<Response extends DiagnosticsResponse>(
@@ -89,7 +97,8 @@ export class ReadGate {
     const { response, wasCrowded } = answer;
     if (hasErrors(response.diagnostics)) {
       // A drained quota can outlast the crowd, so a later failure is in doubt too.
-      const isInDoubt = wasCrowded || (this.#hasBeenWide && !this.#hasRealFailure);
+      const hasBeenWide = this.#own.hasBeenWide || this.#sharedBy(target).hasBeenWide;
+      const isInDoubt = wasCrowded || (hasBeenWide && !this.#hasRealFailure);
       return isInDoubt && this.#context.signal?.aborted !== true ? this.#repeatFailed(target, call) : response;
     }
     return wasCrowded && call.saysGone?.(response) === true ? this.#sendCalmly(target, call) : response;
@@ -100,6 +109,7 @@ export class ReadGate {
     call: GatedCall<Response>,
   ): Promise<Response | undefined> {
     this.brake("failedCall");
+    this.#sharedBy(target).narrow();
     this.#context.log?.info?.(
       `Repeating a failed ${call.kind} of ${target.key} with at most ${usualLimit} calls at once`,
     );
@@ -113,15 +123,17 @@ export class ReadGate {
     target: CallTarget,
     call: GatedCall<Response>,
   ): Promise<Response | undefined> {
-    const release = this.hold();
+    const crowds = [this.#own, this.#sharedBy(target)];
+    for (const crowd of crowds) crowd.hold();
     try {
-      while (performance.now() < this.#calmFrom) {
-        const waitMs = Math.min(this.#calmFrom - performance.now(), recoveryMs);
+      while (performance.now() < this.#calmFrom(target)) {
+        const waitMs = Math.min(this.#calmFrom(target) - performance.now(), recoveryMs);
         if (!(await sleepUnlessEnded(waitMs, this.#context.signal))) return undefined;
       }
       return (await this.#send(target, call))?.response;
     } finally {
-      release();
+      for (const crowd of crowds) crowd.release();
+      this.#offerPlaces();
     }
   }
 
@@ -131,47 +143,64 @@ export class ReadGate {
     { kind, send, saysGone }: GatedCall<Response>,
   ): Promise<{ readonly response: Response; readonly wasCrowded: boolean } | undefined> {
     const { service } = target;
+    const shared = this.#sharedBy(target);
     await new Promise<void>((start) => {
-      this.#line.push({ service, start });
-      this.#admit();
+      this.#line.push({ service, shared, start });
+      this.admit();
     });
     try {
       if (this.#context.signal?.aborted === true) return undefined;
       const startedAt = performance.now();
       const isWhole = (answer: Response): boolean => !hasErrors(answer.diagnostics) && saysGone?.(answer) !== true;
-      const response = await (kind === "read" ? this.#strain.watch(target, send, isWhole) : send());
-      return { response, wasCrowded: startedAt < this.#calmFrom };
+      const onSlow = (): void => shared.narrow();
+      const response = await (kind === "read" ? this.#strain.watch(target, send, isWhole, onSlow) : send());
+      return { response, wasCrowded: startedAt < this.#calmFrom(target) };
     } finally {
-      this.#leave(service);
+      this.#leave(service, shared);
     }
   }
 
-  #admit(): void {
+  admit(): void {
     if (this.#strain.isHigh) this.brake("slowReads");
-    if (this.#context.wideReads?.isAlone() !== true) this.brake("otherPlan");
-    const limit = this.#isBraked || this.#holds > 0 ? usualLimit : wideLimit;
-    while (this.#running < limit) {
-      const index = this.#line.findIndex(({ service }) => this.#runningFor(service) < usualLimit);
+    while (this.#own.hasRoom) {
+      const index = this.#line.findIndex(
+        ({ service, shared }) => shared.hasRoom && this.#runningFor(service) < usualLimit,
+      );
       const [next] = index < 0 ? [] : this.#line.splice(index, 1);
       if (next === undefined) return;
-      this.#enter(next.service);
+      this.#enter(next.service, next.shared);
       next.start();
     }
   }
 
-  #enter(service: string): void {
+  #enter(service: string, shared: Crowd): void {
+    const wasWide = this.#own.hasBeenWide;
     this.#runningByService.set(service, this.#runningFor(service) + 1);
-    if (++this.#running <= usualLimit) return;
-    this.#calmFrom = Number.POSITIVE_INFINITY;
-    if (this.#hasBeenWide) return;
-    this.#hasBeenWide = true;
-    this.#context.onReadLimit?.({ kind: "widened", limit: wideLimit, limitPerService: usualLimit });
+    shared.enter();
+    this.#own.enter();
+    if (!wasWide && this.#own.hasBeenWide)
+      this.#context.onReadLimit?.({ kind: "widened", limit: wideLimit, limitPerService: usualLimit });
   }
 
-  #leave(service: string): void {
+  #leave(service: string, shared: Crowd): void {
     this.#runningByService.set(service, this.#runningFor(service) - 1);
-    if (--this.#running === usualLimit) this.#calmFrom = performance.now() + recoveryMs;
-    this.#admit();
+    shared.leave();
+    this.#own.leave();
+    this.#offerPlaces();
+  }
+
+  /** A plan that shares no places is not among those that get the offer. */
+  #offerPlaces(): void {
+    this.#places.offer();
+    this.admit();
+  }
+
+  #sharedBy({ quota }: CallTarget): Crowd {
+    return quota === undefined ? new Crowd(usualLimit) : this.#places.join(this, quota);
+  }
+
+  #calmFrom(target: CallTarget): number {
+    return Math.max(this.#own.calmFrom, this.#sharedBy(target).calmFrom);
   }
 
   #runningFor(service: string): number {

@@ -15,6 +15,7 @@ export interface ReadKind {
 
 interface RunningRead extends ReadKind {
   readonly startedAt: number;
+  readonly onSlow: (() => void) | undefined;
   isSlow: boolean;
 }
 
@@ -39,8 +40,9 @@ export class Strain {
     { key, service }: ReadKind,
     send: () => Promise<Response>,
     isWhole: (response: Response) => boolean,
+    onSlow?: () => void,
   ): Promise<Response> {
-    const read = { key, service, startedAt: performance.now(), isSlow: false };
+    const read = { key, service, startedAt: performance.now(), onSlow, isSlow: false };
     this.#running.add(read);
     try {
       const response = await send();
@@ -62,6 +64,7 @@ export class Strain {
       if (read.isSlow || fastestMs === undefined) continue;
       read.isSlow = now - read.startedAt > usualSpread * fastestMs + leastDelayMs;
       if (!read.isSlow) continue;
+      read.onSlow?.();
       this.#score += read.service === this.#lastSlowService ? weights.slowInSameService : weights.slow;
       this.#lastSlowService = read.service;
     }

@@ -15,7 +15,7 @@ const configOf = (type) => ({
 const aws = configOf("aws");
 const known = new Set(["registry.opentofu.org/hashicorp/aws", "registry.opentofu.org/hashicorp/other"]);
 
-const newReads = (providers = known) => new WideReads({ wideReads: { providers, isAlone: () => true } });
+const newReads = (providers = known) => new WideReads({ wideReads: { providers } });
 const gateOf = (reads, type, address = aws) => reads.gateFor(address, { mode: "managed", type });
 
 function configure(reads, settings, address = aws) {

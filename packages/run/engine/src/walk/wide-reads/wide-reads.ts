@@ -11,19 +11,22 @@ import type { OperationContext } from "../../operation.js";
 import { providerFacts, type WideReadFacts } from "../../providers/provider-facts.js";
 import type { ConfiguredProvider } from "../../providers/provider-instances.js";
 import type { CallGate } from "../../resource/call-gate.js";
+import { type Account, guessAccount } from "./account.js";
 import { keepsRetries, mayLowerRetries, serviceOf } from "./provider-rules.js";
 import { ReadGate } from "./read-gate.js";
 
 /** Applies the facts about providers to the one gate of a plan walk. */
 export class WideReads {
   readonly #gate: ReadGate;
-  readonly #providers: ReadonlySet<string> | undefined;
+  readonly #setting: OperationContext["wideReads"];
+  /** Of each configuration, if the plan reads early. Several instances count as the first. */
+  readonly #accounts = new Map<string, Account>();
   /** For each configuration that may lower the retries, and is not configured yet: what ends its hold on the gate. */
   readonly #holds = new Map<string, () => void>();
 
   constructor(context: OperationContext) {
     this.#gate = new ReadGate(context);
-    this.#providers = context.wideReads?.providers;
+    this.#setting = context.wideReads;
   }
 
   get isBraked(): boolean {
@@ -44,11 +47,12 @@ export class WideReads {
   recordConfigured({ address, instances }: ConfiguredProvider, settings: ReadonlyMap<string, Value>): void {
     const facts = this.#factsOf(address);
     if (facts === undefined) return;
+    const name = formatAbsProviderConfig(address);
     for (const key of instances?.keys() ?? [undefined]) {
       const own = settings.get(formatAbsProviderInstance({ config: address, key }));
       if (own === undefined || !keepsRetries(facts, own)) this.#gate.brake("lowerRetries");
+      if (own !== undefined) this.#accounts.getOrInsert(name, guessAccount(facts, own, this.#setting?.env ?? {}));
     }
-    const name = formatAbsProviderConfig(address);
     this.#holds.get(name)?.();
     this.#holds.delete(name);
   }
@@ -57,10 +61,15 @@ export class WideReads {
   gateFor(address: AbsProviderConfig, { mode, type }: Resource): CallGate | undefined {
     const facts = this.#factsOf(address);
     if (facts === undefined) return undefined;
+    const name = formatAbsProviderConfig(address);
+    const service = serviceOf(facts, type);
+    const account = this.#accounts.get(name);
+    const region = facts.region.globalServices.includes(service) ? "" : account?.region;
     // Configurations may be in regions at different distances, but they share the quotas of a global service.
     const target = {
-      key: `${formatAbsProviderConfig(address)} ${mode} ${type}`,
-      service: `${address.provider.type}.${serviceOf(facts, type)}`,
+      key: `${name} ${mode} ${type}`,
+      service: `${address.provider.type}.${service}`,
+      quota: account && JSON.stringify([address.provider.type, service, account.name, region]),
       isActing: facts.actingTypes.includes(type),
     };
     return {
@@ -70,7 +79,14 @@ export class WideReads {
     };
   }
 
+  /** Call it after the walk, if `recordConfigured` was called. */
+  end(): void {
+    this.#gate.end();
+  }
+
   #factsOf({ provider }: AbsProviderConfig): WideReadFacts | undefined {
-    return this.#providers?.has(formatProvider(provider)) === true ? providerFacts(provider)?.wideReads : undefined;
+    return this.#setting?.providers.has(formatProvider(provider)) === true
+      ? providerFacts(provider)?.wideReads
+      : undefined;
   }
 }
