@@ -12,7 +12,7 @@ export {
   withoutCreatingWorkspace,
   workspacesIfMissing,
 } from "./backend/missing-workspace.js";
-export { openBackend, settingsInUse } from "./backend/open-backend.js";
+export { type BackendSettings, backendSetup, openBackend, settingsInUse } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
 export { createServiceFinder } from "./backend/service-finder.js";
 export { operationCanceled, unlessAborted } from "./cancellation.js";

@@ -28,6 +28,7 @@ export {
   missingArguments,
   type StateAddress,
   type StateLocation,
+  shownLocation,
   stateLocation,
   statePlace,
 } from "./state-location.js";

@@ -53,11 +53,19 @@ export function statePlace(address: StateAddress): string | undefined {
   return located && JSON.stringify([located.key, bareServer(located.serverInUse || located.server || named || "")]);
 }
 
+/** The names of a state on its server, for people. Undefined where they may hold a credential, or are unknown. */
+export function shownLocation(address: StateAddress): string | undefined {
+  const located = locatorOf(address.type) && locate(address);
+  if (located === undefined) return undefined;
+  const names = located.names.filter((name) => typeof name === "string" && name !== "").join("/");
+  return address.type === "http" ? names.replace(/[?#].*/s, "") : names;
+}
+
 function bareServer(server: string): string {
   return server.replace(/^\w+:\/\/|\/$/g, "");
 }
 
-function locate(address: StateAddress): (Omit<LocatedState, "kind" | "names"> & { readonly key: string }) | undefined {
+function locate(address: StateAddress): (Omit<LocatedState, "kind"> & { readonly key: string }) | undefined {
   const config = withoutMarksDeep(address.config).value;
   let isKnown = true;
   const text = (...steps: readonly string[]): string => {
@@ -71,7 +79,7 @@ function locate(address: StateAddress): (Omit<LocatedState, "kind" | "names"> & 
   if (locator === undefined && !isWhollyKnown(config)) return undefined;
   const whole = (): LocatedState => ({ names: [valueToJson(config, config.type), address.workspace] });
   const { kind = address.type, names, ...place } = locator?.locate(text, address, textOr) ?? whole();
-  return isKnown ? { ...place, key: JSON.stringify([kind, ...names]) } : undefined;
+  return isKnown ? { ...place, names, key: JSON.stringify([kind, ...names]) } : undefined;
 }
 
 /**

@@ -28,7 +28,7 @@ type Listing = WithDiagnostics<readonly ListedStage[]>;
 
 interface SampleListing extends Listing {
   /** Where the stages' workspaces were listed. Undefined after errors. */
-  readonly source?: { readonly project: Project; readonly backend: Backend };
+  readonly source?: { readonly root: Root; readonly project: Project; readonly backend: Backend };
 }
 
 /** Like `openRoots`, but a pattern such as `@pr-*` in `options.named` also opens the stages that have a state. */
@@ -108,7 +108,7 @@ export async function stagesLike(sample: Root, roots: readonly Root[], listing?:
     .filter(
       ({ name, workspace }) => !declared.some((root) => root.name === name || root.options.workspace === workspace),
     );
-  return { value, diagnostics: [], source: { project, backend: workspaces.backend } };
+  return { value, diagnostics: [], source: { root: lender ?? sample, project, backend: workspaces.backend } };
 }
 
 function backendKeyOf({ settings }: Root): string {

@@ -1,31 +1,32 @@
 // The workspaces that the selected roots have besides their own: stages, and those that no roots file declares.
-import { type Backend, defaultWorkspace, statePlace } from "@landform/backends";
+import { type Backend, defaultWorkspace, stateLocation, statePlace } from "@landform/backends";
+import { compareStrings } from "@landform/cty";
 import { Limiter } from "@landform/dag";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, invariant } from "@landform/diagnostics";
 import { withTarget } from "@landform/dialect";
-import { type Project, settingsInUse } from "@landform/project";
+import { type BackendSettings, type Project, settingsInUse } from "@landform/project";
 import { Picture } from "@landform/repository/picture";
 import { isAtOrBelow, matchesPatternTypedIn, pathOf, sampleSuffix, stagePrefixesOf } from "@landform/repository/roots";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import type { RootSelection } from "../select/match-roots.js";
 import { workspacesOfRoot } from "../select/root-workspaces.js";
-import { stateLocationOf } from "../state-location-of.js";
 import { stagesLike } from "./list-stages.js";
 
-/** A selected root, with its backend resolved. */
-export interface RootWithProject {
-  readonly root: Root;
-  readonly project: Project;
+/** A state's backend and workspace, without the root's configuration. */
+interface StateOfRoot {
+  /** Its options select the workspace. */
+  readonly source: Root;
+  readonly settings: BackendSettings;
+  /** The file in which `init` records the backend. */
+  readonly record: string;
 }
 
-export interface OtherWorkspace {
+export interface OtherWorkspace<Kept> extends StateOfRoot {
   /** `uncertain`: it is not declared, and may be another configuration's. */
   readonly kind: "stage" | "undeclared" | "uncertain";
   /** The name of the stage, or else of the directory. If its environments have several backends, of one in this backend. */
   readonly root: string;
-  /** With this workspace selected. */
-  readonly project: Project;
-  readonly backend: Backend;
+  readonly kept: Kept;
 }
 
 /** Workspaces that could not be listed. */
@@ -38,42 +39,123 @@ export interface UnlistedWorkspaces {
   readonly isLasting: boolean;
 }
 
+export type FoundWorkspace<Kept> = OtherWorkspace<Kept> | UnlistedWorkspaces;
+
+interface Listing<Kept> {
+  readonly directory: string;
+  /** The first by name of the selected environments that use this backend. */
+  readonly first: StateOfRoot;
+  readonly found: Promise<readonly FoundWorkspace<Kept>[]>;
+}
+
 /** A workspace may have been frozen before it had a state. */
 const listing = { withLocked: true };
 
-type Found = OtherWorkspace | UnlistedWorkspaces;
-
 /**
- * Find each state of the `selected` roots' directories that no root of `set` has, once. A root has none if `-root` or
- * `TF_WORKSPACE` names its workspace. This reads no state and creates no workspace.
+ * Finds each state of the selected roots' directories that no root of the set has, once. A root has none if `-root` or
+ * `TF_WORKSPACE` names its workspace. This reads no state, creates no workspace, and holds on to no project.
  */
-export async function otherWorkspaces(
-  set: RootSet,
-  selection: RootSelection,
-  selected: readonly RootWithProject[],
-  { rootParallelism }: Pick<RootsRun, "rootParallelism">,
-): Promise<readonly Found[]> {
-  const whole = selected.filter((each) => standsForDirectory(each, set, selection));
-  const limiter = new Limiter(rootParallelism);
-  const lists = await Promise.all([stagesOf(whole, set, limiter), listedWorkspacesOf(whole, limiter)]);
-  const taken = new Set(await Promise.all(selected.map(({ project }) => placeOf(project))));
-  const isOfUnselectedRoot = unselectedOwnerTest(set, selected);
-  const found: Found[] = [];
-  // Stages come first, so that their workspaces are not taken for undeclared ones, even if they are excluded.
-  for (const each of lists.flat()) {
-    if (each.kind !== "unlisted") {
-      const place = await placeOf(each.project);
-      if (taken.has(place) || (await isOfUnselectedRoot(each.project))) continue;
-      taken.add(place);
-    }
-    if (!isExcludedStage(each.root, set, selection)) found.push(each);
+export class WorkspaceFinder<Kept> {
+  readonly #set: RootSet;
+  readonly #selection: RootSelection;
+  readonly #keep: (project: Project, backend: Backend) => Kept;
+  readonly #selected: StateOfRoot[] = [];
+  readonly #withStages: Root[] = [];
+  readonly #listings = new Map<string, Listing<Kept>>();
+
+  /** `keep` says what each workspace gets of the project and the backend through which it was listed. */
+  constructor(set: RootSet, selection: RootSelection, keep: (project: Project, backend: Backend) => Kept) {
+    this.#set = set;
+    this.#selection = selection;
+    this.#keep = keep;
   }
-  return found;
+
+  /** Note a selected root, and list its backend unless another environment of its directory has done so. */
+  async add(root: Root, project: Project): Promise<void> {
+    const own = await stateOfRoot(root, project);
+    this.#selected.push(own);
+    if (!standsForDirectory(root, project, this.#set, this.#selection)) return;
+    if (root.settings.stages?.length) this.#withStages.push(root);
+    const directory = pathOf(root);
+    const key = JSON.stringify([directory, placeOf(inWorkspace(own, defaultWorkspace))]);
+    const { first, found } = this.#listings.get(key) ?? { first: own, found: this.#list(own, project) };
+    this.#listings.set(key, { directory, first: byName(own, first) < 0 ? own : first, found });
+    await found;
+  }
+
+  /** Call when all selected roots have been added. */
+  async finish({ rootParallelism }: Pick<RootsRun, "rootParallelism">): Promise<readonly FoundWorkspace<Kept>[]> {
+    const taken = new Set(this.#selected.map(placeOf));
+    const isOfUnselectedRoot = unselectedOwnerTest(this.#set, this.#selected);
+    const found: FoundWorkspace<Kept>[] = [];
+    // Stages come first, so that their workspaces are not taken for undeclared ones, even if they are excluded.
+    for (const each of [...(await this.#stages(new Limiter(rootParallelism))), ...(await this.#listed())]) {
+      if (each.kind !== "unlisted") {
+        if (taken.has(placeOf(each)) || (await isOfUnselectedRoot(each))) continue;
+        taken.add(placeOf(each));
+      }
+      if (!isExcludedStage(each.root, this.#set, this.#selection)) found.push(each);
+    }
+    return found;
+  }
+
+  async #list(own: StateOfRoot, project: Project): Promise<readonly FoundWorkspace<Kept>[]> {
+    const root = own.source.name;
+    const { value, diagnostics, isDenied = false } = await workspacesOfRoot(project, listing);
+    if (value === undefined) return [{ kind: "unlisted", root, diagnostics, isLasting: isDenied }];
+    const kind = value.mayBeShared ? "uncertain" : "undeclared";
+    const kept = this.#keep(project, value.backend);
+    return value.names.map((workspace) => ({ ...inWorkspace(own, workspace), kind, root, kept }));
+  }
+
+  /** All workspaces of each backend that a directory's environments use, in the order of the roots' names. */
+  async #listed(): Promise<readonly FoundWorkspace<Kept>[]> {
+    const listings = [...this.#listings.values()].sort((a, b) => byName(a.first, b.first));
+    const backendsOf = Map.groupBy(listings, ({ directory }) => directory);
+    const named = listings.map(async ({ directory, first, found }) => {
+      const root = backendsOf.get(directory)?.length === 1 ? directory : first.source.name;
+      return (await found).map((each) =>
+        each.kind === "unlisted"
+          ? { ...each, root }
+          : { ...each, ...inWorkspace(first, each.source.options.workspace), root },
+      );
+    });
+    return (await Promise.all(named)).flat();
+  }
+
+  async #stages(limiter: Limiter): Promise<readonly FoundWorkspace<Kept>[]> {
+    const { openWithStages } = this.#set;
+    if (this.#withStages.length === 0 || openWithStages === undefined) return [];
+    const directories = new Set(this.#withStages.map(pathOf).sort(compareStrings));
+    // A stage with a made-up name shows in which backend, and under which workspaces, the real ones are.
+    const { value, diagnostics } = await openWithStages(
+      stagePrefixesOf(this.#withStages).map((prefix) => prefix + sampleSuffix),
+    );
+    const roots = [...value.roots.values()];
+    if (roots.length === 0)
+      return [...directories].map((root) => ({ kind: "unlisted", root, diagnostics, isLasting: true }));
+    const samples = roots.filter((root) => root.settings.isStage && directories.has(pathOf(root)));
+    return (await Promise.all(samples.map((sample) => limiter.run(() => this.#stagesLike(sample, roots))))).flat();
+  }
+
+  async #stagesLike(sample: Root, roots: readonly Root[]): Promise<readonly FoundWorkspace<Kept>[]> {
+    const { value: stages, diagnostics, source } = await stagesLike(sample, roots, listing);
+    const pattern = `${sample.name.slice(0, -sampleSuffix.length)}*`;
+    if (source === undefined) return [{ kind: "unlisted", root: pattern, diagnostics, isLasting: true }];
+    const lender = await stateOfRoot(source.root, source.project);
+    const kept = this.#keep(source.project, source.backend);
+    return stages.map(({ name, workspace }) => {
+      const dialect = withTarget(source.project.dialect, { chdir: this.#set.chdir, root: name });
+      const settings = { ...sample.settings, instance: name.slice(name.lastIndexOf("@") + 1), workspace };
+      const stage = { ...source.root, name, settings, options: { ...source.root.options, dialect, workspace } };
+      return { ...lender, source: stage, kind: "stage", root: name, kept };
+    });
+  }
 }
 
 /** Whether the root was selected with its whole directory, and not as one environment or workspace. */
-function standsForDirectory({ root, project }: RootWithProject, set: RootSet, { roots = [] }: RootSelection): boolean {
-  if (project.env.TF_WORKSPACE) return false;
+function standsForDirectory(root: Root, { env }: Project, set: RootSet, { roots = [] }: RootSelection): boolean {
+  if (env.TF_WORKSPACE) return false;
   if (root.settings.instance === undefined) return true;
   const patterns = roots.filter((each) => !each.startsWith("!")).map((each) => each.replace(/@\*$/, "") || "**");
   const directory = { name: pathOf(root), settings: {} };
@@ -95,72 +177,49 @@ function matches(pattern: string, root: Parameters<typeof pathOf>[0], { director
   return matchesPatternTypedIn(directory, root, pattern, isAtOrBelow);
 }
 
-async function stagesOf(whole: readonly RootWithProject[], set: RootSet, limiter: Limiter): Promise<readonly Found[]> {
-  const withStages = whole.map(({ root }) => root).filter(({ settings }) => settings.stages?.length);
-  if (withStages.length === 0 || set.openWithStages === undefined) return [];
-  const directories = new Set(withStages.map(pathOf));
-  // A stage with a made-up name shows in which backend, and under which workspaces, the real ones are.
-  const sampled = await set.openWithStages(stagePrefixesOf(withStages).map((prefix) => prefix + sampleSuffix));
-  const roots = [...sampled.value.roots.values()];
-  if (roots.length === 0)
-    return [...directories].map((root) => ({
-      kind: "unlisted",
-      root,
-      diagnostics: sampled.diagnostics,
-      isLasting: true,
-    }));
-  const samples = roots.filter((root) => root.settings.isStage && directories.has(pathOf(root)));
-  const list = async (sample: Root): Promise<readonly Found[]> => {
-    const { value: stages, diagnostics, source } = await stagesLike(sample, roots, listing);
-    const pattern = `${sample.name.slice(0, -sampleSuffix.length)}*`;
-    if (source === undefined) return [{ kind: "unlisted", root: pattern, diagnostics, isLasting: true }];
-    return stages.map(({ name, workspace }) => {
-      const dialect = withTarget(source.project.dialect, { chdir: set.chdir, root: name });
-      return { kind: "stage", root: name, project: { ...source.project, dialect, workspace }, backend: source.backend };
-    });
-  };
-  return (await Promise.all(samples.map((sample) => limiter.run(() => list(sample))))).flat();
-}
-
-/** All workspaces of each backend that a directory's environments use. */
-async function listedWorkspacesOf(whole: readonly RootWithProject[], limiter: Limiter): Promise<readonly Found[]> {
-  const byBackend = new Map<string, RootWithProject>();
-  for (const each of whole) {
-    const key = JSON.stringify([pathOf(each.root), await placeOf({ ...each.project, workspace: defaultWorkspace })]);
-    if (!byBackend.has(key)) byBackend.set(key, each);
-  }
-  const backendsOf = Map.groupBy(byBackend.values(), ({ root }) => pathOf(root));
-  const list = async ({ root: own, project }: RootWithProject): Promise<readonly Found[]> => {
-    const root = backendsOf.get(pathOf(own))?.length === 1 ? pathOf(own) : own.name;
-    const { value, diagnostics, isDenied = false } = await workspacesOfRoot(project, listing);
-    if (value === undefined) return [{ kind: "unlisted", root, diagnostics, isLasting: isDenied }];
-    const { backend, names, mayBeShared } = value;
-    const kind = mayBeShared ? "uncertain" : "undeclared";
-    return names.map((workspace) => ({ kind, root, project: { ...project, workspace }, backend }));
-  };
-  return (await Promise.all([...byBackend.values()].map((each) => limiter.run(() => list(each))))).flat();
-}
-
-/** Returns a function that says whether a project's state is that of a root which is not among `selected`. */
-function unselectedOwnerTest(set: RootSet, selected: readonly RootWithProject[]) {
-  const names = new Set(selected.map(({ root }) => root.name));
+/** Returns a function that says whether a state is that of a root which is not among `selected`. */
+function unselectedOwnerTest(set: RootSet, selected: readonly StateOfRoot[]) {
+  const names = new Set(selected.map(({ source }) => source.name));
   const others = [...set.roots.values()].filter(({ name }) => !names.has(name));
   const picture = new Picture(others, { scanner: set.scanner });
-  return async (project: Project): Promise<boolean> => {
-    const location = others.length === 0 ? undefined : await stateLocationOf(project);
+  return async (state: StateOfRoot): Promise<boolean> => {
+    const location = others.length === 0 ? undefined : stateLocation(addressOf(state));
     if (location !== undefined && (await picture.ownersOf(location)).length > 0) return true;
     // The files do not show where a state is if `init` has got some of the backend's arguments.
+    const { directory, workspace } = state.source.options;
     const namesakes = others.filter(
-      ({ options }) => options.directory === project.directory && options.workspace === project.workspace,
+      ({ options }) => options.directory === directory && options.workspace === workspace,
     );
     const states = await Promise.all(namesakes.map(({ name }) => picture.stateOf(name)));
     return states.some(({ kind }) => kind === "unknown");
   };
 }
 
-/** A text that is equal for two projects only if they have the same state. */
-async function placeOf(project: Project): Promise<string> {
+async function stateOfRoot(root: Root, project: Project): Promise<StateOfRoot> {
   const { value: settings } = await settingsInUse(project);
-  const place = settings && statePlace({ ...project, type: settings.type.name, config: settings.config });
-  return place ?? JSON.stringify([project.dataDirectory.backendState, project.workspace]);
+  invariant(settings !== undefined, "the project's backend is resolved");
+  const { workspace, env, dataDirectory } = project;
+  return {
+    source: { ...root, options: { ...root.options, workspace, env } },
+    settings,
+    record: dataDirectory.backendState,
+  };
+}
+
+function byName(a: StateOfRoot, b: StateOfRoot): number {
+  return compareStrings(a.source.name, b.source.name);
+}
+
+function inWorkspace(state: StateOfRoot, workspace: string): StateOfRoot {
+  return { ...state, source: { ...state.source, options: { ...state.source.options, workspace } } };
+}
+
+function addressOf({ source, settings: { type, config } }: StateOfRoot) {
+  const { directory, workspace, env = {} } = source.options;
+  return { directory, workspace, env, type: type.name, config };
+}
+
+/** A text that is equal for two states only if they are the same. */
+function placeOf(state: StateOfRoot): string {
+  return statePlace(addressOf(state)) ?? JSON.stringify([state.record, state.source.options.workspace]);
 }
