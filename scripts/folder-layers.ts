@@ -58,7 +58,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
       ["additions/conditional"],
       ["drawing", "explanation"],
       ["operations"],
-      ["moves", "test-runs"],
+      ["head-start", "moves", "test-runs"],
       ["testing", "index.ts"],
     ],
   },

@@ -87,6 +87,14 @@ export interface RootUnit extends UnitDefinition, UnitCommands {
     work: (root: Root) => Promise<T>,
     diags: DiagnosticList,
   ) => Promise<T | undefined>;
+  /**
+   * The variables and the run of a prepared unit, with unknown values for its dependencies' outputs. Nothing is evaluated
+   * or run for that. Undefined if even the names of its inputs need those outputs.
+   */
+  readonly beforeOutputs: (
+    root: LoadedRoot,
+    run: RootsRun,
+  ) => Promise<{ readonly inputs: LoadedRoot["inputs"]; readonly run: RootsRun } | undefined>;
   /** Evaluate the unit with its dependencies' planned outputs, and run its before hooks. Undefined after errors. */
   readonly startPlan: (
     root: LoadedRoot,

@@ -18,6 +18,8 @@ export {
   expandReplacements,
   resolveComponent,
 } from "./graph/expand-components.js";
+export { EarlyPlaces } from "./head-start/early-places.js";
+export { EarlyRefresh } from "./head-start/early-refresh.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {
   ApplyRequest,
@@ -48,6 +50,7 @@ export { validate } from "./operations/validate.js";
 export { validateModule } from "./operations/validate-module.js";
 export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
 export { SharedPlaces } from "./providers/limits/shared-places.js";
+export { usedProviders } from "./providers/load-schemas.js";
 export { providerFacts } from "./providers/provider-facts.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
 export type { ConfiguredProvider } from "./providers/provider-instances.js";

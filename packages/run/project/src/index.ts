@@ -165,6 +165,7 @@ export {
 export type { AppliedCounts } from "./run/apply-counts.js";
 export { guardAutoApproval } from "./run/guard-auto-approval.js";
 export { guardMoves, type MoveChecks, type RenameResponse } from "./run/guard-moves.js";
+export { HeadStart, type WaitingRoot } from "./run/head-start.js";
 export type {
   AppliedRun,
   PausedRun,

@@ -9,7 +9,7 @@ import { unitOptions, variablesForPlan } from "@landform/repository/units";
 import { loadRoot } from "../link/load-root.js";
 import type { LoadedRoot } from "../loaded-root.js";
 import type { RootsRun } from "../root.js";
-import type { UnitPlan, UnitPlanStep } from "../root-unit.js";
+import type { RootUnit, UnitPlan, UnitPlanStep } from "../root-unit.js";
 import { ignoreFailureInRun, withRetries } from "./error-rules.js";
 import { PlannedFiles } from "./planned-files.js";
 import { type OpenedCopy, openWorkingCopy, withUnitMembers } from "./prepare-steps.js";
@@ -71,6 +71,20 @@ export async function startUnitPlan(
   return createUnitPlan(withUnitMembers(ready, members), run, context, command, files);
 }
 
+/** Implements `RootUnit.beforeOutputs`. */
+export async function unitBeforeOutputs(
+  { tree, described: unit }: UnitProgress,
+  { project, options }: LoadedRoot,
+  run: RootsRun,
+): ReturnType<RootUnit["beforeOutputs"]> {
+  const { settings, inputs } = unit;
+  if (settings === undefined || inputs === undefined) return undefined;
+  return {
+    inputs: await variablesForPlan(inputs, project, options.variables ?? [], await sharedVariableNames(tree)),
+    run: withExtraArguments(run, { unit, settings }, tree.runner.options.command),
+  };
+}
+
 /** The files among a unit's `variables`, and its optional variable files, which may not exist yet. */
 function variableFilesOf(
   { unit, settings }: HookContext,
@@ -84,7 +98,11 @@ function variableFilesOf(
 }
 
 /** Add the options of a unit's `extra_arguments` to a run, and the secrets that they contain. */
-export function withExtraArguments(run: RootsRun, { unit, settings }: HookContext, command: string): RootsRun {
+export function withExtraArguments(
+  run: RootsRun,
+  { unit, settings }: Pick<HookContext, "unit" | "settings">,
+  command: string,
+): RootsRun {
   const extra = unitOptions(unit, settings, command, new DiagnosticList());
   const { lock = true, lockTimeoutMs = 0 } = extra.run;
   const options = { ...run.options, ...extra.request };

@@ -98,6 +98,7 @@ function createRootUnit(found: FoundUnit, tree: UnitTree): RootUnit {
     copy: fail,
     initialize: (_, diags) => fail(diags).then(() => common.sources()),
     around: (_root, _work, diags) => fail(diags),
+    beforeOutputs: () => Promise.resolve(undefined),
     startPlan: (_root, _step, diags) => fail(diags),
     isOutdated: () => Promise.resolve(false),
     apply: (_planned, _applied, _run, _apply, diags) => fail(diags),

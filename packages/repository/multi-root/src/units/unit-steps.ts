@@ -2,12 +2,15 @@ import type { Unit } from "@landform/terragrunt";
 import type { RootUnit } from "../root-unit.js";
 import { applyUnit } from "./apply-step.js";
 import { isPlanOutdated } from "./outdated-plan.js";
-import { startUnitPlan } from "./plan-step.js";
+import { startUnitPlan, unitBeforeOutputs } from "./plan-step.js";
 import { copyUnit, initializeUnit, prepareRoot, runBetweenHooks } from "./prepare-steps.js";
 import { isWhollyResolved } from "./unit-outputs.js";
 import type { UnitProgress, UnitTree } from "./unit-tree.js";
 
-type Steps = Pick<RootUnit, "prepare" | "copy" | "initialize" | "around" | "startPlan" | "isOutdated" | "apply">;
+type Steps = Pick<
+  RootUnit,
+  "prepare" | "copy" | "initialize" | "around" | "beforeOutputs" | "startPlan" | "isOutdated" | "apply"
+>;
 
 /** The steps that `-all` runs for a unit. `described` has been evaluated without the outputs of its dependencies. */
 export function unitSteps(described: Unit, tree: UnitTree): Steps {
@@ -25,6 +28,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
     copy: (diags) => copyUnit(progress, diags),
     initialize: (options, diags) => initializeUnit(progress, options, diags),
     around: (root, work, diags) => runBetweenHooks(progress, root, work, diags),
+    beforeOutputs: (root, run) => unitBeforeOutputs(progress, root, run),
     startPlan: (root, step, diags) => startUnitPlan(progress, root, step, diags),
     isOutdated: (applied, planned) => isPlanOutdated(progress, applied, planned),
     apply: (planned, applied, run, apply, diags) => applyUnit(progress, { planned, applied, run }, apply, diags),

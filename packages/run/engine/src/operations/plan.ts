@@ -214,6 +214,7 @@ function withGeneratedConfig(
 
 interface Planning extends PlanRunInput {
   readonly request: PlanRequest;
+  readonly startedAt: Date;
   readonly rules: readonly EvaluatedRule[];
   readonly invoke: AbsActionInstance | undefined;
   /** Apply moves, so that the state uses the configuration's current addresses. */

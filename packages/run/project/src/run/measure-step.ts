@@ -18,7 +18,7 @@ import type { PlanRequest, RunHooks } from "./plan-request.js";
 
 /** Run `work`, and show the times of its reads if the request asks for that. */
 export async function measurePlan<T>(
-  { project, options }: PlanRequest,
+  { project, options, headStart }: PlanRequest,
   { showTimings }: RunHooks,
   work: (listeners?: Pick<OperationContext, "onRead" | "onReadLimit">) => Promise<T>,
 ): Promise<T> {
@@ -38,7 +38,7 @@ export async function measurePlan<T>(
   const limits = widened
     ? { ...widened, brake, higherLimit: higherLimit(widened.limit) }
     : await readLimits(project, options);
-  showTimings(planTimings(reads, elapsedMs, limits));
+  showTimings(planTimings(reads, elapsedMs, limits, headStart?.takeReads()));
   return result;
 }
 

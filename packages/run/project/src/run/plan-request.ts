@@ -7,6 +7,7 @@ import type { ProjectPlan, StateVersion } from "../plan/plan-metadata.js";
 import type { Project } from "../project.js";
 import type { RequestOptions } from "../request-options.js";
 import type { AppliedCounts } from "./apply-counts.js";
+import type { HeadStart } from "./head-start.js";
 import type { Policies } from "./policies.js";
 import type { PlanReviewer, PlanToReview } from "./review-plan.js";
 
@@ -34,6 +35,8 @@ export interface PlanRequest extends RunSettings {
   readonly originalDirectory?: string | undefined;
   /** Supplies the results of data sources that read another root's planned outputs. */
   readonly foreseeRead?: OperationContext["foreseeRead"];
+  /** What the root has refreshed while it waited for others. */
+  readonly headStart?: HeadStart | undefined;
   /** The result of `plantimestamp()`, for a plan that repeats an earlier one. */
   readonly planTime?: Date;
   /** Planned in place of the stored state, when objects move between roots. The caller stores it before the apply. */

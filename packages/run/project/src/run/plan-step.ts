@@ -37,11 +37,13 @@ async function createPlan(request: PlanRequest, hooks: RunHooks, session: StateS
     discardsChanges: request.goal === "refresh",
   };
   const { priorState: state = session.manager.state } = request;
+  const { project: planning = project, aroundRefresh } =
+    (await request.headStart?.handOver(project, session, options)) ?? {};
   const planned = await measurePlan(request, hooks, (listeners) =>
     hooks.watch({ kind: "plan", state }, (onEvent) =>
       unlessAborted(
         withStrayErrors(project, () =>
-          planProject(project, session, { ...settings, ...listeners, priorState: state, onEvent }),
+          planProject(planning, session, { ...settings, ...listeners, aroundRefresh, priorState: state, onEvent }),
         ),
         request.abandon,
       ),

@@ -27,6 +27,7 @@ export function rootsTimingsText(steps: readonly RootTimings[]): string {
     "",
     ...table([["plan", "apply", "ended", "limit", "bound", ""], ...roots.map(rootRow)]),
     ...readLines(roots),
+    ...earlyLines(roots),
     ...limitLines(roots),
     ...chainLines(roots),
     ...roots.flatMap(({ name, applies }) => applies.flatMap((each) => ruleAdvice(each, `the landform.hcl of ${name}`))),
@@ -77,6 +78,24 @@ function readLines(roots: readonly MeasuredRoot[]): readonly string[] {
       ...types.map(({ type, count, sumMs }) => [`${count}`, seconds(sumMs), seconds(sumMs / count, 2), type]),
       [`${total(types, "count")}`, seconds(total(types, "sumMs")), "", "in all"],
     ]),
+  ];
+}
+
+function earlyLines(roots: readonly MeasuredRoot[]): readonly string[] {
+  const early = roots.flatMap(({ name, plans }) =>
+    plans.flatMap((plan) => (plan.early ? { name, ...plan.early } : [])),
+  );
+  if (early.length === 0) return [];
+  const row = (name: string, own: typeof early) => [`${total(own, "count")}`, seconds(total(own, "sumMs")), name];
+  const rows = Array.from(
+    Map.groupBy(early, ({ name }) => name),
+    ([name, own]) => row(name, own),
+  );
+  return [
+    "",
+    "Of these, roots made the following while they waited for others. Their plan and bound leave them out:",
+    "",
+    ...table([["reads", "sum", ""], ...rows, row("in all", early)]),
   ];
 }
 

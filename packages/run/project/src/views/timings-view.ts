@@ -24,7 +24,7 @@ export function timingsJson(timings: Timings): Readonly<Record<string, unknown>>
     const chain = timings.chain.map((step) => ({ address: step.address, action: step.action, ...spent(step) }));
     return { ...common, ...spent(timings), chain, rules: timings.rules };
   }
-  const { bound, higherBound, brake } = timings;
+  const { early, bound, higherBound, brake } = timings;
   const boundJson = ({ limit, limitPerService, leastMs }: PlanTimings["bound"]) => ({
     limit,
     ...(limitPerService !== undefined && { limit_per_service: limitPerService }),
@@ -39,6 +39,7 @@ export function timingsJson(timings: Timings): Readonly<Record<string, unknown>>
   return {
     ...common,
     reads,
+    ...(early && { early_reads: { count: early.count, sum_seconds: early.sumMs / 1000 } }),
     bound: boundJson(bound),
     ...(higherBound && { higher_bound: boundJson(higherBound) }),
     ...(brake && {

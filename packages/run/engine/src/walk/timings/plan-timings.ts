@@ -13,7 +13,9 @@ export interface PlanTimings {
     readonly sumMs: number;
     readonly medianMs: number;
   }[];
-  /** The least time that these reads need under the plan's limit. */
+  /** Those of `reads` that the root made while it waited for other roots. They are no part of `elapsedMs`. */
+  readonly early?: { readonly count: number; readonly sumMs: number };
+  /** The least time that the other reads need under the plan's limit. */
   readonly bound: ReadBound;
   /** The same under a higher limit for refreshes, if that could gain anything. */
   readonly higherBound?: ReadBound;
@@ -51,8 +53,11 @@ export function planTimings(
   reads: readonly TimedRead[],
   elapsedMs: number,
   { limit, limitPerService, brake, higherLimit = limit }: ReadLimits,
+  early: readonly TimedRead[] = [],
 ): PlanTimings {
-  const byType = Map.groupBy(reads, ({ resource: { mode, type } }) => (mode === "data" ? `data.${type}` : type));
+  const byType = Map.groupBy([...early, ...reads], ({ resource: { mode, type } }) =>
+    mode === "data" ? `data.${type}` : type,
+  );
   const types = Array.from(byType, ([type, ofType]) => {
     const durations = ofType.map((read) => read.elapsedMs);
     return { type, count: ofType.length, sumMs: Math.round(sum(durations)), medianMs: Math.round(median(durations)) };
@@ -81,6 +86,9 @@ export function planTimings(
     operation: "plan",
     elapsedMs: Math.round(elapsedMs),
     reads: types.sort((a, b) => b.sumMs - a.sumMs || compareStrings(a.type, b.type)),
+    ...(early.length > 0 && {
+      early: { count: early.length, sumMs: Math.round(sum(early.map((read) => read.elapsedMs))) },
+    }),
     bound,
     ...(couldGain && { higherBound }),
     ...(brake && { brake: { ...brake, afterMs: Math.round(brake.afterMs) } }),
