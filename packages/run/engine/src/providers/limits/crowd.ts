@@ -4,6 +4,14 @@ export const usualLimit = 10;
 /** How long a quota gets to recover from the calls beyond the usual limit. */
 export const recoveryMs = 1000;
 
+/**
+ * How many objects of a service to refresh at once. Further requests would use up the quota that a slow read waits
+ * for, and double its next pause. The floor bounds the loss if reads are slow for another reason.
+ */
+export function placesBeside(slowReads: number): number {
+  return Math.max(usualLimit / 2, usualLimit - 2 * slowReads);
+}
+
 /** Counts calls that may exceed the usual limit: those of one plan, or those of all plans to one service. */
 export class Crowd {
   readonly #wideLimit: number;

@@ -220,6 +220,15 @@ describe("plans that share their places", () => {
     expect(first + second).toBe(want);
   });
 
+  it("refresh two objects fewer for each slow read that is running", async () => {
+    const { plans, fill, runningAfter } = newPlans(2);
+    void fill(plans[0], 2, { seconds: 60 });
+    await pass(10);
+    await Promise.all([plans[0].call(), pass(1)]);
+    void fill(plans[1], 10);
+    expect(await runningAfter(0)).toEqual([2, 4]);
+  });
+
   it("start afresh once all have ended", async () => {
     const {
       plans: [slow],

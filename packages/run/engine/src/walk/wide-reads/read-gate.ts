@@ -1,8 +1,8 @@
 import { hasErrors, sleepUnlessEnded } from "@landform/diagnostics";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import type { OperationContext, ReadLimitChange } from "../../operation.js";
-import { Crowd, recoveryMs, usualLimit } from "../../providers/limits/crowd.js";
-import { SharedPlaces, type Sharer } from "../../providers/limits/shared-places.js";
+import { Crowd, placesBeside, recoveryMs, usualLimit } from "../../providers/limits/crowd.js";
+import { SharedPlaces, SharedService, type Sharer } from "../../providers/limits/shared-places.js";
 import type { GatedCall } from "../../resource/call-gate.js";
 import { type ReadKind, Strain } from "./strain.js";
 
@@ -18,7 +18,8 @@ export interface CallTarget extends ReadKind {
 
 interface WaitingCall {
   readonly service: string;
-  readonly shared: Crowd;
+  readonly shared: SharedService;
+  readonly isRead: boolean;
   readonly start: () => void;
 }
 
@@ -58,12 +59,9 @@ export class ReadGate implements Sharer {
     return this.#own.isNarrowed;
   }
 
-  /**
-   * How many objects of a service to refresh at once. Further requests would use up the quota that a slow read waits
-   * for, and double its next pause. The floor bounds the loss if reads are slow for another reason.
-   */
+  /** How many objects of a service this plan should refresh at once. */
   placesFor(service: string): number {
-    return Math.max(usualLimit / 2, usualLimit - 2 * this.#strain.slowReadsOf(service));
+    return placesBeside(this.#strain.slowReadsOf(service));
   }
 
   brake(cause: BrakeCause): void {
@@ -145,15 +143,14 @@ export class ReadGate implements Sharer {
     const { service } = target;
     const shared = this.#sharedBy(target);
     await new Promise<void>((start) => {
-      this.#line.push({ service, shared, start });
+      this.#line.push({ service, shared, isRead: kind === "read", start });
       this.admit();
     });
     try {
       if (this.#context.signal?.aborted === true) return undefined;
       const startedAt = performance.now();
       const isWhole = (answer: Response): boolean => !hasErrors(answer.diagnostics) && saysGone?.(answer) !== true;
-      const onSlow = (): void => shared.narrow();
-      const response = await (kind === "read" ? this.#strain.watch(target, send, isWhole, onSlow) : send());
+      const response = await (kind === "read" ? this.#strain.watch(target, send, isWhole, shared) : send());
       return { response, wasCrowded: startedAt < this.#calmFrom(target) };
     } finally {
       this.#leave(service, shared);
@@ -163,9 +160,7 @@ export class ReadGate implements Sharer {
   admit(): void {
     if (this.#strain.isHigh) this.brake("slowReads");
     while (this.#own.hasRoom) {
-      const index = this.#line.findIndex(
-        ({ service, shared }) => shared.hasRoom && this.#runningFor(service) < usualLimit,
-      );
+      const index = this.#line.findIndex((call) => this.#hasPlace(call));
       const [next] = index < 0 ? [] : this.#line.splice(index, 1);
       if (next === undefined) return;
       this.#enter(next.service, next.shared);
@@ -173,7 +168,11 @@ export class ReadGate implements Sharer {
     }
   }
 
-  #enter(service: string, shared: Crowd): void {
+  #hasPlace({ service, shared, isRead }: WaitingCall): boolean {
+    return (isRead ? shared.hasRoomForRead : shared.hasRoom) && this.#runningFor(service) < usualLimit;
+  }
+
+  #enter(service: string, shared: SharedService): void {
     const wasWide = this.#own.hasBeenWide;
     this.#runningByService.set(service, this.#runningFor(service) + 1);
     shared.enter();
@@ -182,7 +181,7 @@ export class ReadGate implements Sharer {
       this.#context.onReadLimit?.({ kind: "widened", limit: wideLimit, limitPerService: usualLimit });
   }
 
-  #leave(service: string, shared: Crowd): void {
+  #leave(service: string, shared: SharedService): void {
     this.#runningByService.set(service, this.#runningFor(service) - 1);
     shared.leave();
     this.#own.leave();
@@ -195,8 +194,8 @@ export class ReadGate implements Sharer {
     this.admit();
   }
 
-  #sharedBy({ quota }: CallTarget): Crowd {
-    return quota === undefined ? new Crowd(usualLimit) : this.#places.join(this, quota);
+  #sharedBy({ quota }: CallTarget): SharedService {
+    return quota === undefined ? new SharedService() : this.#places.join(this, quota);
   }
 
   #calmFrom(target: CallTarget): number {

@@ -13,9 +13,15 @@ export interface ReadKind {
   readonly service: string;
 }
 
+/** Is told when a read turns out slow, and when such a read ends. */
+interface SlowReadListener {
+  startSlowRead(): void;
+  endSlowRead(): void;
+}
+
 interface RunningRead extends ReadKind {
   readonly startedAt: number;
-  readonly onSlow: (() => void) | undefined;
+  readonly listener: SlowReadListener | undefined;
   isSlow: boolean;
 }
 
@@ -40,9 +46,9 @@ export class Strain {
     { key, service }: ReadKind,
     send: () => Promise<Response>,
     isWhole: (response: Response) => boolean,
-    onSlow?: () => void,
+    listener?: SlowReadListener,
   ): Promise<Response> {
-    const read = { key, service, startedAt: performance.now(), onSlow, isSlow: false };
+    const read = { key, service, startedAt: performance.now(), listener, isSlow: false };
     this.#running.add(read);
     try {
       const response = await send();
@@ -53,6 +59,7 @@ export class Strain {
       return response;
     } finally {
       this.#running.delete(read);
+      if (read.isSlow) listener?.endSlowRead();
     }
   }
 
@@ -64,7 +71,7 @@ export class Strain {
       if (read.isSlow || fastestMs === undefined) continue;
       read.isSlow = now - read.startedAt > usualSpread * fastestMs + leastDelayMs;
       if (!read.isSlow) continue;
-      read.onSlow?.();
+      read.listener?.startSlowRead();
       this.#score += read.service === this.#lastSlowService ? weights.slowInSameService : weights.slow;
       this.#lastSlowService = read.service;
     }
