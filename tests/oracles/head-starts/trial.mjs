@@ -10,8 +10,8 @@ import { filesOf, randomRepository } from "./repository.mjs";
 export async function startCloud() {
   const cloud = { objects: {}, call: () => {} };
   const landform = await loadLandform((sdk) => cloudProvider(sdk, cloud));
-  const run = (args, directory) =>
-    landform(args, directory, { HOME: directory, PATH: process.env.PATH, LANDFORM_DIALECT: "terraform" });
+  const run = (args, directory, env = {}) =>
+    landform(args, directory, { HOME: directory, PATH: process.env.PATH, LANDFORM_DIALECT: "terraform", ...env });
   return { cloud, run };
 }
 

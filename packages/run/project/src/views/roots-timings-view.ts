@@ -51,7 +51,9 @@ function slowestFirst(steps: readonly RootTimings[]): readonly MeasuredRoot[] {
 
 function rootRow({ name, plans, applies, endedMs }: MeasuredRoot): readonly string[] {
   const spent = (steps: readonly Timings[]) => (steps.length === 0 ? "" : seconds(total(steps, "elapsedMs")));
-  const bounds = plans.filter(({ reads }) => reads.length > 0).map(({ bound }) => bound);
+  const bounds = plans
+    .filter(({ reads, early }) => total(reads, "count") > (early?.count ?? 0))
+    .map(({ bound }) => bound);
   const limit = Math.max(...bounds.map((bound) => bound.limit));
   const reading = bounds.length === 0 ? ["", ""] : [`${limit}`, seconds(total(bounds, "leastMs"))];
   return [spent(plans), spent(applies), seconds(endedMs), ...reading, name];
