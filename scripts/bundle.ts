@@ -7,6 +7,7 @@ import { minify } from "rolldown/utils";
 import { browserScripts } from "./browser-scripts.ts";
 import { toolFiles, typeScriptFile } from "./copy-tools.ts";
 import { inlinedExamples } from "./inline-examples.ts";
+import { chunksByEntries } from "./library-chunks.ts";
 import { libraryNodeCheck, librarySyntax, writeNodeCheck } from "./library-node-check.ts";
 import { libraryEntries } from "./workspace.ts";
 
@@ -96,26 +97,23 @@ interface Folders {
  */
 export async function bundleLibrary(root: string, outdir: string): Promise<string[]> {
   const tools = [typeScriptFromLibrary, toolsFromLibrary];
-  const built = await build({
+  const input: InputOptions = {
     ...common,
     cwd: root,
     input: Object.fromEntries(libraryEntries(root)),
     // Bundled CommonJS libraries mention it; ssh2 only does so for a program on Windows that is not shipped.
     transform: { target: librarySyntax, define: { __dirname: "import.meta.dirname" } },
-    plugins: [
-      ...common.plugins,
-      libraryNodeCheck,
-      ...tools,
-      minifiedThirdParties,
-      webCryptoOnly,
-      bufferAlloc,
-      awsHome,
-      rareCurves,
-    ],
+    plugins: [...common.plugins, ...tools, webCryptoOnly, bufferAlloc, awsHome, rareCurves],
+  };
+  const draft = await build({ ...input, write: false, output: { format: "esm", minify: false } });
+  const built = await build({
+    ...input,
+    plugins: [libraryNodeCheck, input.plugins, minifiedThirdParties],
     output: {
       dir: path.join(outdir, "lib"),
       format: "esm",
       chunkFileNames: "chunks/[name]-[hash].js",
+      codeSplitting: { groups: chunksByEntries(draft) },
       // The default would print the minified chunks in full again.
       minify: false,
       comments: { legal: true, annotation: false, jsdoc: false },

@@ -67,6 +67,7 @@ const commands: readonly Benchmark[] = [
     prints: /ratio \d/,
   },
   { script: "test-coverage.mjs", options: "--blocks=2 --elements=2 --runs=1", prints: /a long loop.*-coverage: \d/s },
+  { script: "library-import.mjs", options: ". 1", prints: /plan one resource: .* ratio \d/ },
   { script: "typescript.mjs", options: "2 1", prints: /TypeScript, written out\W+\d/ },
   {
     script: "yaml-summary.mjs",

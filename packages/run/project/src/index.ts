@@ -240,9 +240,8 @@ export { writerExcerptOf, writerOf } from "./state/state-writer.js";
 export { countObjects } from "./state/writer.js";
 export { staticEvaluationContext } from "./static-evaluation.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
-export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
+export { defaultTestDirectory, testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
 export {
-  defaultTestDirectory,
   loadTests,
   type ProjectTests,
   testProject,

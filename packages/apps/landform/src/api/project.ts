@@ -26,9 +26,9 @@ import {
   runOptions,
   withProject,
 } from "./plan-and-apply.js";
-import { type QueryOutcome, type QuerySettings, query } from "./query.js";
+import type { QueryOutcome, QuerySettings } from "./query.js";
 import { checkMayWrite } from "./read-only.js";
-import { runTests, type TestRunOutcome, type TestSettings } from "./run-tests.js";
+import type { TestRunOutcome, TestSettings } from "./run-tests.js";
 import type { Runner } from "./runner.js";
 import { ProjectState, parsed, readState } from "./state.js";
 import { storedOutputs } from "./stored-values.js";
@@ -164,7 +164,10 @@ export class LandformProject {
   /** Search for existing objects as the `list` blocks of the project's query files say. Changes nothing, and takes no lock. */
   query(options: QuerySettings = {}): Promise<QueryOutcome> {
     const keys = [...evaluateKeys, "generateConfig"];
-    return this.#runner.queue(options, keys, (call) => query(this.#runner, call, options));
+    return this.#runner.queue(options, keys, async (call) => {
+      const { query } = await import("./query.js");
+      return query(this.#runner, call, options);
+    });
   }
 
   /**
@@ -222,7 +225,10 @@ export class LandformProject {
   /** Run the project's `.tftest.hcl` files with their mocks and overrides. Throws if a run fails. */
   test(options: TestSettings = {}): Promise<readonly TestRunOutcome[]> {
     const keys = [...evaluateKeys, "filter", "testDirectory"];
-    return this.#runner.queue(options, keys, (call) => runTests(this.#runner, call, options));
+    return this.#runner.queue(options, keys, async (call) => {
+      const { runTests } = await import("./run-tests.js");
+      return runTests(this.#runner, call, options);
+    });
   }
 
   /** Wait for the operations that have been called, and refuse further ones. */

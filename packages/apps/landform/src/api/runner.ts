@@ -9,7 +9,6 @@ import type { EnvironmentInputs, SelectedEnvironment } from "@landform/multi-roo
 import type { PlanMode } from "@landform/plan";
 import {
   editProblems,
-  initProject,
   lacksEmbeddedLocks,
   mayReceiveSecrets,
   missingOutputErrors,
@@ -189,6 +188,7 @@ export class Runner {
     const resolve = (file: string): string => path.resolve(base, file);
     await this.#createDirectory();
     this.#hasInitialized = true;
+    const { initProject } = await import("./init-project.js");
     const initialized = await initProject({
       ...this.projectOptions(variables),
       ...rest,

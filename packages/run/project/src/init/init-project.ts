@@ -23,7 +23,7 @@ import type { ProjectOptions } from "../project-options.js";
 import { legacyProviderProblems } from "../providers/check-providers.js";
 import { saveLocks } from "../providers/save-locks.js";
 import { StateSession } from "../state/state-session.js";
-import { defaultTestDirectory } from "../test-runner/test-project.js";
+import { defaultTestDirectory } from "../test-runner/test-modules.js";
 import { type InitProvidersOptions, initProviders, type ProviderEvent } from "./init-providers.js";
 import { installProjectModules } from "./install-project-modules.js";
 import { openModuleInstaller } from "./open-module-installer.js";

@@ -36,8 +36,7 @@ import type { Project } from "../project.js";
 import { devOverrideInitWarnings } from "../providers/dev-override-warning.js";
 import { embeddedVersion, locksEmbedded } from "../providers/embedded-locks.js";
 import { translateProviders } from "../providers/translate-providers.js";
-import { testModuleRoots } from "../test-runner/test-modules.js";
-import { defaultTestDirectory } from "../test-runner/test-project.js";
+import { defaultTestDirectory, testModuleRoots } from "../test-runner/test-modules.js";
 import { findBackendHost } from "./backend-host.js";
 
 export interface InitProvidersOptions {

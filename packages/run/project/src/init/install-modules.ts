@@ -11,7 +11,7 @@ import {
 import { writeInPlace } from "@landform/system";
 import type { Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
-import { defaultTestDirectory } from "../test-runner/test-project.js";
+import { defaultTestDirectory } from "../test-runner/test-modules.js";
 import { installProjectModules } from "./install-project-modules.js";
 import { type ModuleInstallOptions, openModuleInstaller } from "./open-module-installer.js";
 

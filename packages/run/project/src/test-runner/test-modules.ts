@@ -21,6 +21,8 @@ import { hasExperiment } from "../experiments.js";
 import type { Project } from "../project.js";
 import { readTestFiles } from "./read-test-files.js";
 
+export const defaultTestDirectory = "tests";
+
 /** Install the modules that `run` blocks name, and the modules that those call. Returns the files that were read. */
 export async function installTestModules(
   project: Project,

@@ -14,7 +14,7 @@ import { operationContext, type RunOptions } from "../run-operation.js";
 import type { VariableOption } from "../variable-option.js";
 import { readTestFiles } from "./read-test-files.js";
 import { saveLeftovers } from "./save-leftovers.js";
-import { loadTestModules } from "./test-modules.js";
+import { defaultTestDirectory, loadTestModules } from "./test-modules.js";
 
 /** The tests of a project, with the modules that they need. */
 export interface ProjectTests {
@@ -28,8 +28,6 @@ export interface ProjectTests {
   readonly sources: Project["sources"];
   readonly directory: string;
 }
-
-export const defaultTestDirectory = "tests";
 
 /** Find the test files of a project. */
 export async function loadTests(
