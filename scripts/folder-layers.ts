@@ -75,7 +75,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
       ["plan"],
       ["run-operation.ts", "remote", "shown-state"],
       ["draw-project.ts", "moves", "run", "test-runner"],
-      ["history", "init", "test-coverage", "views", "watch"],
+      ["history", "init", "search", "test-coverage", "views", "watch"],
       ["index.ts"],
     ],
   },

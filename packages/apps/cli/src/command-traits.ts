@@ -80,7 +80,7 @@ const declared = {
   state_diff: [...stateView, "moduleVariables", "-show-sensitive"],
   state_history: [...stateView, "moduleVariables", "-all", "-show-sensitive"],
   state_identities: stateView,
-  state_list: [...stateView, "printsState", "backendVariables", "-all", "-json-into"],
+  state_list: [...stateView, "printsState", "backendVariables", "-all", "-show-sensitive", "-json-into"],
   state_locks: ["root", "locksState", "writes", "dialectFromState", "backendVariables", "spaced", "-all"],
   state_mv: [...stateEdit, "moduleVariables"],
   state_pull: [...stateView, "printsState", "moduleVariables", "document"],

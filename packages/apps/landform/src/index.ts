@@ -56,6 +56,7 @@ export type {
 } from "./api/roots-options.js";
 export type { LandformRootsPlan, PlannedRoot } from "./api/roots-plan.js";
 export type { TestRunOutcome, TestSettings } from "./api/run-tests.js";
+export type { SearchMatch, SearchOutcome, SearchSettings } from "./api/search.js";
 export type { ProjectState } from "./api/state.js";
 export type { StateResource } from "./api/stored-values.js";
 export type { UpgradeSettings } from "./api/upgrade.js";

@@ -70,6 +70,7 @@ export { appendBlocks, movedBlocksText } from "./moves/moved-file.js";
 export { movesHint } from "./moves/moves-hint.js";
 export { findProjectMoves } from "./moves/project-moves.js";
 export { openProject, withLocalModules } from "./open-project.js";
+export { type Filter, filterIn, notInStateError, parseFilter } from "./operations/address-filter.js";
 export {
   instancesIn,
   parseRemoval,

@@ -40,7 +40,7 @@ import type { ProjectOptions } from "./project-options.js";
 import { locksForPlan } from "./providers/embedded-locks.js";
 import { embeddedProviders } from "./providers/embedded-providers.js";
 import { guardGivenProviders } from "./providers/given-providers.js";
-import { openProviders } from "./providers/open-providers.js";
+import { openProviders, schemaCacheDirectory } from "./providers/open-providers.js";
 import { parseReattachedProviders } from "./providers/reattach-providers.js";
 import { createProviderResolver } from "./providers/resolve-provider.js";
 import { sourceProviders } from "./providers/source-providers.js";
@@ -179,7 +179,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
       packages,
       directory,
       env,
-      schemaDirectory: path.join(userCacheDirectory(env), "provider-schemas"),
+      schemaDirectory: schemaCacheDirectory(env),
       ...(options.pluginLog && { log: options.pluginLog }),
     }),
     env,

@@ -10,6 +10,7 @@ import { abridge, type Diagnostic, DiagnosticList, quoted } from "@landform/diag
 import { commandOf, hasFeature } from "@landform/dialect";
 import { formatPlainJson, type ModuleValues, type ResourceValues, stateDocument } from "@landform/json-output";
 import {
+  filterIn,
   SchemaCatalog,
   secretInStateDocument,
   secretLabelsInState,
@@ -20,7 +21,7 @@ import type { State } from "@landform/state";
 import { flag, parseFlags } from "@landform/system";
 import { rootAddressHelp } from "../arguments/help.js";
 import type { Command, CommandContext } from "../command.js";
-import { filterIn, instancesIn, withShownKeys } from "../operations/select-instances.js";
+import { instancesIn, withShownKeys } from "../operations/select-instances.js";
 import { type FoundState, readStateOnly, reportNoState } from "../read-state.js";
 import { showsText } from "../views/output-mode.js";
 import { refusesSecret } from "../views/refuse-secret.js";

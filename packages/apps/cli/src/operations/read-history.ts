@@ -1,5 +1,6 @@
 import { type Diagnostic, DiagnosticList, hasErrors, withoutRepeats } from "@landform/diagnostics";
 import type { StateEntry } from "@landform/plan/state-view";
+import { filterIn } from "@landform/project";
 import {
   type Limit,
   SelectedSteps,
@@ -17,7 +18,7 @@ import {
   versionDocument,
 } from "../views/history-document.js";
 import { reportError } from "../views/report.js";
-import { filterIn, parseFilters } from "./select-instances.js";
+import { parseFilters } from "./select-instances.js";
 
 export interface Selection {
   readonly has: (entry: StateEntry) => boolean;
@@ -40,7 +41,7 @@ export function checkAddress(context: CommandContext, address: string): boolean 
 export function selectionIn(context: CommandContext, { project, session }: VersionReader, address: string): Selection {
   if (outputAddress.test(address)) return { has: (entry) => entry.address === address, problems: [] };
   const diags = new DiagnosticList();
-  const today = filterIn({ project, state: session.latestState, exists: true }, address, diags);
+  const today = filterIn({ project, state: session.latestState }, address, diags);
   const [filter] = (hasErrors(diags.items) ? parseFilters(context, [address]) : [today]) ?? [];
   return {
     has: (entry) => entry.kind === "managed" && filter?.matches(entry.instance) === true,

@@ -2,23 +2,16 @@ import {
   type AbsResourceInstance,
   compareAbsResourceInstances,
   formatAbsResourceInstance,
-  isPattern,
-  matchesPattern,
-  namesInState,
   parseAbsResourceInstance,
-  parsePattern,
-  parseTarget,
 } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
-import { resolveComponent } from "@landform/engine";
-import { didYouMean } from "@landform/hcl";
-import { hideKeys, type Project, similarInstance } from "@landform/project";
+import { type Filter, filterIn, hideKeys, notInStateError, type Project, parseFilter } from "@landform/project";
 import type { State, StoredObject } from "@landform/state";
 import { flag, isReadOnlyMode, type ParsedFlags } from "@landform/system";
 import type { OptionHelp } from "../arguments/help.js";
 import type { CommandContext } from "../command.js";
-import { type FoundState, readStateOnly, reportNoState } from "../read-state.js";
+import { readStateOnly, reportNoState } from "../read-state.js";
 import { report } from "../views/report.js";
 
 export const selectionFlags = { state: flag.optionalString(), id: flag.optionalString() };
@@ -70,15 +63,8 @@ export function parseFilters(context: CommandContext, texts: readonly string[]):
   return report(context, diags.items) ? undefined : filters;
 }
 
-/** What the address, pattern or component `text` selects in one root. */
-export function filterIn({ project, state }: FoundState, text: string, diags: DiagnosticList): Filter | undefined {
-  if (project.root.module.stackComponents) return parseFilter(text.replace(/^component\./, "module."), diags);
-  const component = resolveComponent(text, { config: project.root, state }, diags);
-  return component === undefined ? parseFilter(text, diags) : { text, kind: "component", matches: component.contains };
-}
-
 /** All `instances` if `id` is undefined. */
-export function withId(instances: readonly ListedInstance[], id: string | undefined): readonly ListedInstance[] {
+function withId(instances: readonly ListedInstance[], id: string | undefined): readonly ListedInstance[] {
   return instances.filter(({ object }) => id === undefined || idOf(object?.attributesJson) === id);
 }
 
@@ -108,33 +94,4 @@ export function instancesIn(state: State): readonly ListedInstance[] {
 function idOf(attributesJson: string | undefined): unknown {
   const attributes: unknown = JSON.parse(attributesJson ?? "{}");
   return typeof attributes === "object" && attributes !== null && "id" in attributes ? attributes.id : undefined;
-}
-
-interface Filter {
-  readonly text: string;
-  readonly kind: "pattern" | "component" | "module" | "resource" | "resourceInstance";
-  readonly matches: (address: AbsResourceInstance) => boolean;
-}
-
-function parseFilter(text: string, diags: DiagnosticList): Filter | undefined {
-  if (isPattern(text)) {
-    const pattern = parsePattern(text, diags);
-    return pattern && { text, kind: "pattern", matches: (address) => matchesPattern(pattern, address) };
-  }
-  const target = parseTarget(text, diags);
-  return target && { text, kind: target.kind, matches: (address) => namesInState(target, address) };
-}
-
-function notInStateError({ text, kind }: Filter, state: State, program: string): Diagnostic {
-  if (kind === "pattern") {
-    const detail = `No address in the state matches ${text}. "${program} state list" shows them all.`;
-    return { severity: "error", summary: "Pattern matches nothing", detail };
-  }
-  if (kind === "resourceInstance") {
-    const address = parseAbsResourceInstance(text);
-    const detail = `${text} is not in the state. Check its key with "${program} state list"; a new instance appears after the next apply.${address ? similarInstance(address, state) : ""}`;
-    return { severity: "error", summary: "Unknown resource instance", detail };
-  }
-  const detail = `The ${kind} ${text} is not in the state. Check the address with "${program} state list"; a new ${kind} appears after the next apply.${didYouMean(text, state.resources)}`;
-  return { severity: "error", summary: `Unknown ${kind}`, detail };
 }

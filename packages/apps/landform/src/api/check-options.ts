@@ -124,7 +124,9 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
     ["force", "create", "write", "upgrade", "readOnly", "readOnlyLockFile", "withDependencies", "withDependents"],
     boolean,
   ],
-  [["generateConfig"], boolean],
+  [["generateConfig", "showSensitive", "allowIncomplete"], boolean],
+  [["id", "contains", "where"], string],
+  [["addresses", "show"], strings],
   [["workspace", "testDirectory", "changedSince", "since"], string],
   [
     ["rootParallelism"],

@@ -52,7 +52,7 @@ import { Call } from "./call.js";
 import { type DriftOutcome, driftKeys, driftOutcome } from "./drift.js";
 import { fromEngineEvent } from "./events.js";
 import { providersOf } from "./open.js";
-import { keysOf } from "./options.js";
+import { keysOf, searchKeys } from "./options.js";
 import { checkMayWrite, projectEnvironment } from "./read-only.js";
 import {
   type ApplyAllSettings,
@@ -68,6 +68,7 @@ import {
   singleRootOptions,
 } from "./roots-options.js";
 import { contentOfRoots, LandformRootsPlan, publicPlan } from "./roots-plan.js";
+import type { SearchOutcome, SearchSettings } from "./search.js";
 import { checkLockAction } from "./state.js";
 import { variableOptionOf } from "./variable-sources.js";
 
@@ -131,6 +132,22 @@ export class LandformRoots {
         trustsRecord: true,
       });
       return plainOutputs([...(outputs ?? [])]);
+    });
+  }
+
+  /** Search every workspace of the selected roots, as `state list -all` does. It needs no initialization. */
+  search(options: SearchSettings & SelectSettings = {}): Promise<SearchOutcome> {
+    return this.#call(options, [...selectKeys, ...searchKeys], async (call, run) => {
+      const [{ queryOf, searchOutcome }, { searchRoots }] = await Promise.all([
+        import("./search.js"),
+        import("@landform/multi-root/search"),
+      ]);
+      const query = queryOf(call, options, projectEnvironment(this.#options));
+      const set = await this.#setFor(call, run, "state", options.roots);
+      const reported: Diagnostic[] = [];
+      const report: RootsRun["report"] = (root, diagnostics) =>
+        reported.push(...diagnostics.map((each) => inRoot(root, each)));
+      return searchOutcome(call, await searchRoots(set, options, query, { ...run, report }), options, reported);
     });
   }
 
@@ -365,11 +382,7 @@ export class LandformRoots {
       return work(call, {
         report(root, diagnostics, sources) {
           if (sources && diagnostics.length > 0) lookups.add(sources);
-          call.record(
-            diagnostics.map((each) =>
-              root === undefined ? each : { ...withRootOfLostObject(each, root), detail: `In ${root}: ${each.detail}` },
-            ),
-          );
+          call.record(diagnostics.map((each) => inRoot(root, each)));
         },
         onEvent: (root, event) => call.emit(Object.assign(fromEngineEvent(event), { root })),
         onTimings: (root, timings) => call.emit(Object.assign({ kind: "timings", timings } as const, { root })),
@@ -384,6 +397,12 @@ export class LandformRoots {
       });
     });
   }
+}
+
+function inRoot(root: string | undefined, diagnostic: Diagnostic): Diagnostic {
+  return root === undefined
+    ? diagnostic
+    : { ...withRootOfLostObject(diagnostic, root), detail: `In ${root}: ${diagnostic.detail}` };
 }
 
 /** Terragrunt units are read for one `command`, on which their hooks and arguments depend. */

@@ -138,3 +138,5 @@ export const callKeys = ["signal", "onEvent"] as const;
 export const evaluateKeys = [...callKeys, "variables", "variableFiles", ...keysOf("both")];
 export const planKeys = keysOf("plan");
 export const applyKeys = [...evaluateKeys, "policies", "review", "drain", "allowUnknownCreates", ...keysOf("apply")];
+
+export const searchKeys = ["addresses", "id", "contains", "where", "show", "showSensitive", "allowIncomplete"];

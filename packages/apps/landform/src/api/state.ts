@@ -16,6 +16,7 @@ import {
   discardPending,
   findLocking,
   findPending,
+  findReceivedSecrets,
   freezeReasonProblems,
   type LockAction,
   listCopies,
@@ -37,9 +38,11 @@ import {
   taintProblems,
 } from "@landform/project";
 import { describeLock, type State, type StateDifference, type StoredObject } from "@landform/state";
+import { isReadOnlyMode } from "@landform/system";
 import type { Call } from "./call.js";
-import { type CallOptions, callKeys } from "./options.js";
+import { type CallOptions, callKeys, searchKeys } from "./options.js";
 import { followingSecrets, type Runner } from "./runner.js";
+import type { SearchOutcome, SearchSettings } from "./search.js";
 import { type StateResource, storedAddresses, storedResources } from "./stored-values.js";
 
 /** The options of `state recover -restore`. */
@@ -75,6 +78,20 @@ export class ProjectState {
     return readState(this.#runner, options, ({ manager }, project, call) =>
       storedResources(manager.state, project, call),
     );
+  }
+
+  /** Search this workspace's state, as `state list` does. */
+  search(options: SearchSettings & CallOptions = {}): Promise<SearchOutcome> {
+    const read: UseState<SearchOutcome> = async ({ manager }, project, call) => {
+      const [{ queryOf, searchOutcome }, { searchProject }] = await Promise.all([
+        import("./search.js"),
+        import("@landform/project/search"),
+      ]);
+      const query = queryOf(call, options, project.env);
+      if (isReadOnlyMode(project.env)) await findReceivedSecrets(project, manager.state);
+      return searchOutcome(call, call.take(await searchProject({ project, state: manager.state }, query)), options);
+    };
+    return readState(this.#runner, options, read, [...callKeys, ...searchKeys]);
   }
 
   /** The state file as decrypted text, with sensitive values; undefined if there is none. */
@@ -273,8 +290,13 @@ export class ProjectState {
 type UseState<T> = (session: StateSession, project: Project, call: Call) => Promise<T>;
 
 /** Call `use` with the stored state, without a lock and without waiting for other operations. */
-export function readState<T>(runner: Runner, options: CallOptions, use: UseState<T>): Promise<T> {
-  return runner.call(options, callKeys, async (call) => {
+export function readState<T>(
+  runner: Runner,
+  options: CallOptions,
+  use: UseState<T>,
+  keys: readonly string[] = callKeys,
+): Promise<T> {
+  return runner.call(options, keys, async (call) => {
     const loaded = await followingSecrets(await runner.loadForState(call, "read"));
     // Reading must not bring back the workspace of a destroyed stage.
     const isStage = runner.settings.environment?.root.settings.isStage;

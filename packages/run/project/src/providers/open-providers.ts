@@ -8,6 +8,7 @@ import {
   type SelectedPackages,
   selectedDirectory,
   selectedProblem,
+  userCacheDirectory,
 } from "@landform/installer";
 import {
   createDiskSchemaStore,
@@ -34,6 +35,10 @@ export interface OpenOptions {
   readonly env: ProcessEnvironment;
   /** Where providers write their log. */
   readonly log?: PluginLog;
+}
+
+export function schemaCacheDirectory(env: ProcessEnvironment): string {
+  return path.join(userCacheDirectory(env), "provider-schemas");
 }
 
 /** The engine's source of providers. A plugin's package is verified, and its process started, on first use. */

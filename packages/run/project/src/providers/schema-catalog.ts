@@ -13,7 +13,12 @@ import { translateProvider } from "./translate-providers.js";
 
 /** Schemas by provider, for reading and showing values outside of an operation. */
 export class SchemaCatalog {
-  readonly #schemas = new Map<string, ProviderSchemas>();
+  readonly #schemas: Map<string, ProviderSchemas>;
+
+  /** `schemas` are by `HOST/NAMESPACE/TYPE`. */
+  constructor(schemas: ReadonlyMap<string, ProviderSchemas> = new Map()) {
+    this.#schemas = new Map(schemas);
+  }
 
   /** Load the schemas of those `providers` that are available. A value without a schema is shown by its shape. */
   static async load(
