@@ -58,6 +58,8 @@ const commands: readonly Benchmark[] = [
     prints: /uses r0:terraform_data.link` \| \d/,
   },
   { script: "state-locks.mjs", options: "2 1", prints: /state locks -all [\d.]+ s, ratio \d/ },
+  { script: "state-search.mjs", options: "1 1", needs: ["terraform", "GNU time"], prints: /and jq .*, ratio \d/ },
+  { script: "state-search.mjs", options: "1 --memory", needs: ["GNU time"], prints: /1 states: \d+ MiB/ },
   { script: "state-history.mjs", options: "2 1 2", prints: /ratio \d.*output\.build: \d+ MiB/s },
   { script: "one-of-many.mjs", options: "1 2 1", prints: /-changed-since=HEAD` \| \d/ },
   {

@@ -5,7 +5,6 @@ import {
   parseAbsResourceInstance,
 } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
-import { commandOf } from "@landform/dialect";
 import { type Filter, filterIn, hideKeys, notInStateError, type Project, parseFilter } from "@landform/project";
 import type { State, StoredObject } from "@landform/state";
 import { flag, isReadOnlyMode, type ParsedFlags } from "@landform/system";
@@ -44,16 +43,17 @@ export async function selectInstances(
   const diags = new DiagnosticList();
   const filters = parsed.args.flatMap((text) => filterIn(found, text, diags) ?? []);
   if (report(context, diags.items)) return undefined;
-  const all = instancesIn(state);
+  // The keys are hidden first, or a pattern could guess one letter by letter.
+  const all = withShownKeys(context, found.project, instancesIn(state));
   const matched = filters.map((filter) => ({
     filter,
     instances: all.filter(({ address }) => filter.matches(address)),
   }));
   const unmatched = matched.filter(({ instances }) => instances.length === 0);
-  const problems = unmatched.map(({ filter }) => notInStateError(filter, state, commandOf(context.dialect)));
+  const problems = unmatched.map(({ filter }) => notInStateError(filter, found.project, state));
   if (report(context, problems)) return undefined;
   const selected = filters.length === 0 ? all : matched.flatMap(({ instances }) => instances);
-  return withShownKeys(context, found.project, withId(selected, parsed.flags.id));
+  return withId(selected, parsed.flags.id);
 }
 
 /** Undefined after errors, which were shown. */

@@ -11,6 +11,9 @@ import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { resolveComponent } from "@landform/engine";
 import { didYouMean } from "@landform/hcl";
 import type { State } from "@landform/state";
+import { commandOf } from "@landform/dialect";
+import { isReadOnlyMode } from "@landform/system";
+import { marksOf } from "../other-states.js";
 import type { Project } from "../project.js";
 import { similarInstance } from "./similar-instance.js";
 
@@ -40,7 +43,11 @@ export function parseFilter(text: string, diags: DiagnosticList): Filter | undef
   return target && { text, kind: target.kind, matches: (address) => namesInState(target, address) };
 }
 
-export function notInStateError({ text, kind }: Filter, state: State, program: string): Diagnostic {
+export function notInStateError({ text, kind }: Filter, project: Project, stored: State): Diagnostic {
+  const program = commandOf(project.dialect);
+  // A suggestion would show a secret key, or tell how close a guess is.
+  const hasSecretKeys = isReadOnlyMode(project.env) && marksOf(project)?.mayHaveSecretKeys(project.root, stored, false);
+  const state = hasSecretKeys ? { ...stored, resources: new Map() } : stored;
   if (kind === "pattern") {
     const detail = `No address in the state matches ${text}. "${program} state list" shows them all.`;
     return { severity: "error", summary: "Pattern matches nothing", detail };

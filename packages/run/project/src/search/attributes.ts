@@ -61,7 +61,7 @@ export function placesWith(
 export function formatPlace(place: Place): string {
   const steps = place.map((step) => {
     if (typeof step !== "string") return `[${step ?? "..."}]`;
-    return isValidIdentifier(step) ? `.${step}` : `[${quoteText(step)}]`;
+    return isValidIdentifier(step) ? `.${step}` : `["${quoteText(step)}"]`;
   });
   return steps.join("").replace(/^\./, "");
 }

@@ -50,9 +50,9 @@ export function hiddenPlacesIn({ project, state }: SearchedState, schemas: Schem
   );
   const hasUntracedInput = lacksCode && project.otherStates?.secrets() !== undefined;
   const needsInit = (subject: string): Cause => ({
-    summary: "Secrets cannot be told apart",
+    summary: "Cannot tell which values are secret",
     subject,
-    advice: `Their values were not shown, and in read-only mode not searched. Run "${program} init".`,
+    advice: `Such values are not shown, and in read-only mode not searched. Run "${program} init".`,
   });
   return (address, deposedKey) => {
     const resource = resources.get(formatAbsResource(absResourceOf(address)));
@@ -66,7 +66,7 @@ export function hiddenPlacesIn({ project, state }: SearchedState, schemas: Schem
     if (decoded === undefined || isObjectError(decoded))
       return {
         ...needsInit(`The schema of ${provider} is of another version than the stored values`),
-        advice: `They were not shown, and in read-only mode not searched. Run "${program} init", and if that does not help, "${program} apply -refresh-only".`,
+        advice: `Such values are not shown, and in read-only mode not searched. Run "${program} init", and if that does not help, "${program} apply -refresh-only".`,
       };
     // A state does not say what a data source depends on.
     const isUntraced =

@@ -1,9 +1,7 @@
 import { shownLocation } from "@landform/backends";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
-import { commandOf } from "@landform/dialect";
 import { settingsInUse } from "../backend/open-backend.js";
 import { filterIn, notInStateError } from "../operations/address-filter.js";
-import { hideKeysInDiagnostic } from "../plan/hidden-keys.js";
 import { type SearchResult, searchResult } from "./findings.js";
 import type { SearchedState } from "./hidden-places.js";
 import type { Query } from "./query.js";
@@ -23,7 +21,7 @@ export async function searchProject(
   const findings = await searchState(searched, query, new SchemaPool());
   const unmatched = filters
     .filter((_, index) => !findings.matched.includes(query.addresses?.[index] ?? ""))
-    .map((filter) => hideKeysInDiagnostic(notInStateError(filter, state, commandOf(project.dialect)), project));
+    .map((filter) => notInStateError(filter, project, state));
   const settings = file === undefined ? (await settingsInUse(project)).value : undefined;
   const backend = settings?.type.name ?? "local";
   const location = settings ? shownLocation({ ...project, type: backend, config: settings.config }) : file;
