@@ -66,6 +66,6 @@ it("tells programs of workspaces and values, in OpenTofu", async () => {
 });
 
 it("does not know the flag in Terraform", async () => {
-  const { code, stderr } = await sandbox().run(["state", "list", "-json"], { dialect: "terraform" });
+  const { code, stderr } = await sandbox().run(["workspace", "list", "-json"], { dialect: "terraform" });
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("-json") });
 });

@@ -70,6 +70,8 @@ const providerTools = "-providers_docs -providers_new -providers_pack -providers
 
 /** The intended differences: `+` for a command that has gained the behaviour, and `-` for one that has lost it. */
 const differences = {
+  // A search prints values.
+  "takes -show-sensitive": "+state_list",
   // Commands that use no state, or no root module, have lost the checks of one. `env` is now in all ways `workspace`.
   "checks the workspace's name": `${providerTools} -push -worker-job`,
   "with -root, checks the backend": withoutState,

@@ -8,10 +8,10 @@ import {
   parseTarget,
 } from "@landform/addrs";
 import type { Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { resolveComponent } from "@landform/engine";
 import { didYouMean } from "@landform/hcl";
 import type { State } from "@landform/state";
-import { commandOf } from "@landform/dialect";
 import { isReadOnlyMode } from "@landform/system";
 import { marksOf } from "../other-states.js";
 import type { Project } from "../project.js";
