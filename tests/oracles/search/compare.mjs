@@ -10,7 +10,7 @@ import { jq, randomQuery, secretsIn } from "./queries.mjs";
  * Each root below `directory` is initialized, and has the output of `terraform show -json` in `shown.json`.
  * `run(words, directory, env)` runs landform. Returns the differences, and counts of what was compared.
  */
-export async function compareSearches(directory, seeds, run) {
+export async function compareSearches(directory, seeds, run, onProgress = () => {}) {
   const files = globSync("**/shown.json", { cwd: directory });
   const shown = Object.fromEntries(
     files.map((file) => [path.dirname(file), JSON.parse(readFileSync(path.join(directory, file), "utf8"))]),
@@ -81,6 +81,7 @@ export async function compareSearches(directory, seeds, run) {
     }
     const [first, second] = [await search(fresh, readOnly), await search(other, readOnly)];
     check("depends on a secret in read-only mode", first.code === second.code && first.output === second.output);
+    onProgress(`After seed ${seed}: ${counts.rows} rows, ${differences.length} differences`);
   }
   return { differences, counts: { objects: objects.length, secrets: secrets.length, ...counts } };
 }
