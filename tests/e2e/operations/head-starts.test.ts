@@ -130,7 +130,7 @@ it.each([
 });
 
 for (const { seeds, tags } of seedGroups(
-  [1, 2, 3, 4, 5, 15],
+  [1, 2, 3, 15, 1063, 1080],
   Array.from({ length: 40 }, (_, at) => 101 + at),
 ))
   it.for(seeds)("plans as with one root at a time: seed %i", { tags }, async (seed) => {

@@ -60,7 +60,7 @@ export async function trial(seed, { cloud, run }) {
   const early = command[0] === "plan" ? earlyCalls(parallel.calls, above) : [];
   const faults = [
     ...differences(serial, parallel),
-    ...repeatedCalls(serial.calls, parallel.calls),
+    ...repeatedCalls(serial, parallel),
     ...early.filter((call) => !mayBeEarly(call, repository)).map(({ kind, name }) => `early: ${kind} ${name}`),
     ...(command[0] === "plan" ? earlyCalls(serial.calls, above) : []).map(({ name }) => `early in turn: ${name}`),
   ];
@@ -88,13 +88,15 @@ function mayBeEarly({ kind, name, root }, { roots }) {
 /** Lines of progress come in any order, and so do the roots' diagnostics. The plans must be equal as text. */
 function differences(serial, parallel) {
   const isProgress = (line) => /^\[r\d+\] /.test(line);
+  const isDeferredRead = (line) =>
+    line.includes("Refreshing state") && putOff(serial, /r\d+/.exec(line)[0]).deferred > 0;
   const shown = ({ code, stdout, stderr, objects }) => {
     const lines = stdout.replaceAll(/after \d+s|\(\d+ of \d+ roots.*?\)/g, "").split("\n");
     return {
       "exit code": code,
       plans: lines.filter((line) => !isProgress(line) && line !== ""),
       // After a failure, chance decides which other objects a plan has read.
-      progress: code === 0 ? lines.filter(isProgress).sort() : [],
+      progress: code === 0 ? lines.filter((line) => isProgress(line) && !isDeferredRead(line)).sort() : [],
       diagnostics: stderr.split("\n").sort(),
       objects,
     };
@@ -111,17 +113,32 @@ function firstDifference(wanted, found) {
   return `${JSON.stringify(found[at])}, not ${JSON.stringify(wanted[at])}`;
 }
 
-/** A call that succeeds is made as often as in turn. A root that is then skipped may have been configured and read once. */
+/**
+ * In how many rounds a root has had no plan, and in how many it has deferred changes. Any plan may read the objects of a
+ * block before it knows that the block is deferred, so chance decides how many of them it reads.
+ */
+function putOff({ stdout }, root) {
+  const count = (pattern) => stdout.match(new RegExp(`^${root}: ${pattern}`, "gm"))?.length ?? 0;
+  return {
+    unplanned: count("Not planned"),
+    deferred: count(String.raw`\d.*\n(?:\n|Note: .*\n)*?Note: .* waits? for the next round`),
+  };
+}
+
+/** A call that succeeds is made as often as in turn. A root may be configured and read once in a round that then omits it. */
 function repeatedCalls(serial, parallel) {
-  const count = (calls) =>
+  const count = ({ calls }) =>
     Map.groupBy(
       calls.filter(({ hasFailed }) => !hasFailed),
       ({ kind, name }) => `${kind} ${name}`,
     );
   const [wanted, found] = [count(serial), count(parallel)];
   return [...new Set([...wanted.keys(), ...found.keys()])].flatMap((call) => {
+    const [kind, root] = call.split(" ");
     const [times, usual] = [found.get(call)?.length ?? 0, wanted.get(call)?.length ?? 0];
-    const isSpare = usual === 0 && times === 1 && /^(read|configure)/.test(call);
-    return times === usual || isSpare ? [] : [`${call}: ${times} times, not ${usual}`];
+    const { unplanned, deferred } = putOff(serial, root);
+    const byChance = kind === "read" ? deferred : 0;
+    const spare = kind === "read" || kind === "configure" ? unplanned + byChance : 0;
+    return usual - byChance <= times && times <= usual + spare ? [] : [`${call}: ${times} times, not ${usual}`];
   });
 }

@@ -46,6 +46,7 @@ export async function applyUnit<T>(
 
   const unitRun = withExtraArguments(run, context, command);
   const { value, diagnostics } = await apply(variables, unitRun, linksForSecretInputs(context.unit));
+  progress.tree.outputs.forget(progress.described.file);
   const failure = failureText(diagnostics);
   const notice = await ignoreFailureInRun(context, failure, run);
   if (notice?.severity === "warning") {

@@ -150,6 +150,11 @@ export class UnitOutputs {
     return reading;
   }
 
+  /** The state of the unit `file` has been written, so a later round must read it again. */
+  forget(file: string): void {
+    this.#stored.delete(file);
+  }
+
   async #readState(file: string): Promise<StoredOutputs> {
     const diags = new DiagnosticList();
     const unit = await this.resolveSettings(file, diags);
