@@ -118,10 +118,13 @@ function firstDifference(wanted, found) {
  * block before it knows that the block is deferred, so chance decides how many of them it reads.
  */
 function putOff({ stdout }, root) {
-  const count = (pattern) => stdout.match(new RegExp(`^${root}: ${pattern}`, "gm"))?.length ?? 0;
+  const count = (pattern) => stdout.match(new RegExp(pattern, "gm"))?.length ?? 0;
+  // A note that several roots have is printed once, with their names.
+  const shared = (note) => count(String.raw`^Note: .*${note}.*\(in .*${root}`);
+  const waits = "waits? for the next round";
   return {
-    unplanned: count("Not planned"),
-    deferred: count(String.raw`\d.*\n(?:\n|Note: .*\n)*?Note: .* waits? for the next round`),
+    unplanned: count(`^${root}: Not planned`) + shared("(?:planned in the next round|Not planned|Planning failed)"),
+    deferred: count(String.raw`^${root}: \d.*\n(?:\n|Note: .*\n)*?Note: .* ${waits}.*\.$`) + shared(waits),
   };
 }
 
