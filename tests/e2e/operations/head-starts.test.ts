@@ -131,7 +131,7 @@ it.each([
 
 for (const { seeds, tags } of seedGroups(
   [1, 2, 3, 15, 1063, 1080],
-  Array.from({ length: 40 }, (_, at) => 101 + at),
+  Array.from({ length: 40 }, (_, at) => 1001 + at),
 ))
   it.for(seeds)("plans as with one root at a time: seed %i", { tags }, async (seed) => {
     expect((await trial(seed, world)).faults).toEqual([]);

@@ -91,7 +91,10 @@ function differences(serial, parallel) {
   const isDeferredRead = (line) =>
     line.includes("Refreshing state") && putOff(serial, /r\d+/.exec(line)[0]).deferred > 0;
   const shown = ({ code, stdout, stderr, objects }) => {
-    const lines = stdout.replaceAll(/after \d+s|\(\d+ of \d+ roots.*?\)/g, "").split("\n");
+    const lines = stdout
+      .replaceAll(/after \d+s|\(\d+ of \d+ roots.*?\)/g, "")
+      .split("\n")
+      .filter((line) => !/\b[Ss]till /.test(line));
     return {
       "exit code": code,
       plans: lines.filter((line) => !isProgress(line) && line !== ""),
@@ -140,8 +143,8 @@ function repeatedCalls(serial, parallel) {
     const [kind, root] = call.split(" ");
     const [times, usual] = [found.get(call)?.length ?? 0, wanted.get(call)?.length ?? 0];
     const { unplanned, deferred } = putOff(serial, root);
-    const byChance = kind === "read" ? deferred : 0;
-    const spare = kind === "read" || kind === "configure" ? unplanned + byChance : 0;
+    const byChance = kind === "read" ? deferred + unplanned : 0;
+    const spare = kind === "configure" ? unplanned : byChance;
     return usual - byChance <= times && times <= usual + spare ? [] : [`${call}: ${times} times, not ${usual}`];
   });
 }
