@@ -85,7 +85,11 @@ describe.skipIf(!program || !haveTofu)("a stack file (needs tofu, and LANDFORM_T
     expect(generated()).toEqual(theirs.filter(([file]) => !file.endsWith("old.sh")));
 
     await landform("apply -all -auto-approve");
-    expect(documents(await landform("render -all -json"))).toEqual(documents(terragrunt("render --all --format json")));
+    const named = documents(terragrunt("render --all --format json")).map((each) => ({
+      ...each,
+      root: expect.any(String),
+    }));
+    expect(documents(await landform("render -all -json"))).toEqual(named);
     expect(JSON.parse(await landform("stack output -json"))).toEqual(
       JSON.parse(terragrunt("stack output --format json")),
     );

@@ -42,6 +42,8 @@ export interface CommandContext extends ViewContext {
   >;
   /** Set by `-lint`: finds the warnings for the root module. */
   readonly lint?: (project: Project) => Promise<readonly Diagnostic[]>;
+  /** With `-all`, the directory of the root, in place of the working directory. */
+  readonly rootDirectory?: string;
   /** The working directory before `-chdir`, which is `path.cwd`. */
   readonly originalDirectory: string;
   /** The environment that `-root` names. The working directory and `env` are already its own. */

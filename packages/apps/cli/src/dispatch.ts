@@ -92,14 +92,16 @@ async function runCommand(
   const refusal = refusedOption(args);
   if (refusal !== undefined)
     return (await import("./views/report.js")).reportError(context, refusal.summary, refusal.detail);
+  const isHere = context.rootDirectory === undefined;
   const problem =
-    (await workspaceNameError(name, context)) ?? (all ? undefined : await stacksFolderError(name, args, context));
+    (await workspaceNameError(name, context)) ??
+    (all || !isHere ? undefined : await stacksFolderError(name, args, context));
   if (problem !== undefined)
     return (await import("./views/report.js")).reportError(context, problem.summary, problem.detail);
   if (hasTrait(name, "notesLaterRelease") && isLaterThanKnown(context.dialect))
     context.terminal.err(`${laterThanKnownText(context.dialect)}\n`);
   const own = { ...context, spacedDiagnostics: hasTrait(name, "spaced"), printsDocument: hasTrait(name, "document") };
-  const unitFile = unitFileFor(name, args, context);
+  const unitFile = isHere ? unitFileFor(name, args, context) : undefined;
   const run = async (given: CommandContext): Promise<number> => {
     const { environment } = given;
     if (environment !== undefined && !hasTrait(name, "opensEnvironment")) {
@@ -112,7 +114,7 @@ async function runCommand(
         return runInEnvironment(environment, name, (inner) => command.run(inner, args), forStage(name, args, given));
     }
     if (unitFile === undefined) {
-      const inner = all ? given : await plainCommandContext(name, args, given);
+      const inner = all || !isHere ? given : await plainCommandContext(name, args, given);
       return inner === undefined ? 1 : command.run(inner, args);
     }
     const { runInUnit } = await import("./groups/unit.js");

@@ -12,7 +12,6 @@ export async function plainCommandContext(
   args: readonly string[],
   context: CommandContext,
 ): Promise<CommandContext | undefined> {
-  // `show -all` runs the plain command in each root.
   const isSelected = context.dialect.target?.root !== undefined;
   if (isSelected || !(usesState.test(name) || hasTrait(name, "borrowsPackages")) || !isBelowRootsFile("."))
     return context;

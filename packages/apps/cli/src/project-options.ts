@@ -7,14 +7,14 @@ import { showNotice } from "./views/report.js";
 
 /** How a command opens the project in the working directory. */
 export async function projectOptions(context: CommandContext): Promise<ProjectOptions> {
-  const { dialect, env, terminal, cliConfig, variables, log, forProjects } = context;
+  const { dialect, env, terminal, cliConfig, variables, log, forProjects, rootDirectory = "." } = context;
   const { pluginLog } = forProjects;
   return {
     ...forProjects,
     dialect,
-    directory: ".",
+    directory: rootDirectory,
     env,
-    workspace: await currentWorkspace(env),
+    workspace: await currentWorkspace(env, rootDirectory),
     log,
     async findStage(run) {
       const { environment } = context;

@@ -101,7 +101,9 @@ const earlyVariables: SharedOption = {
   wrap: (run) => async (context, argv) => {
     const { taken, rest } = takeFlags(argv, ["var", "var-file"]);
     const { options, diagnostics } = variableOptions(taken, context);
-    if (diagnostics.length === 0) return run({ ...context, variables: options }, rest);
+    // With `-all`, the root has its variables already.
+    const variables = context.rootDirectory === undefined ? options : [...(context.variables ?? []), ...options];
+    if (diagnostics.length === 0) return run({ ...context, variables }, rest);
     const { report } = await import("./views/report.js");
     report(context, diagnostics);
     return 1;

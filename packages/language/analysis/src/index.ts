@@ -24,6 +24,7 @@ export {
   copiedKeyBlocks,
   type IsNewlyMarked,
   markedByCode,
+  outputsUsing,
   secretArguments,
   secretKeyBlocks,
   secretPlacesInCode,

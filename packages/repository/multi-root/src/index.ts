@@ -69,7 +69,6 @@ export {
   initNeededRoots,
   initRoots,
   lockModules,
-  outputsOfRoots,
   runInUnits,
   validateRoots,
   visitRoots,
@@ -79,6 +78,7 @@ export { initUsableRoots } from "./run/init-usable-roots.js";
 export { keptDependencies } from "./run/kept-dependencies.js";
 export { lockRootModules } from "./run/lock-modules.js";
 export { actOnLocksOfRoots, type WorkspaceLock } from "./run/lock-roots.js";
+export { missingStateError, openForReading } from "./run/open-for-reading.js";
 export { openPerRootPlanFiles } from "./run/open-own-plans.js";
 export { type OwnPlanFiles, planFileOf } from "./run/own-plan-files.js";
 export { type PlanRootsOptions, planRoots } from "./run/plan-roots.js";
@@ -93,7 +93,7 @@ export { adviceOnMissingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { OwnPlanSaver } from "./run/save-own-plans.js";
 export { encodeRootsPlan, isRootsPlanFile, openRootsPlan, rootsInPlanFile } from "./run/saved-roots-plan.js";
-export { maskDependencySecrets } from "./run/shown-outputs.js";
+export { maskDependencySecrets, outputsOfRoots } from "./run/shown-outputs.js";
 export type { Component, Components } from "./select/find-components.js";
 export { draftRoots, findComponents, validateComponents } from "./select/on-demand.js";
 export {

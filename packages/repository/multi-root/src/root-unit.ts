@@ -73,6 +73,8 @@ export interface RootUnit extends UnitDefinition, UnitCommands {
    * dependencies' outputs.
    */
   readonly links?: readonly RootLink[];
+  /** The `extra_arguments` of the command. Set inside `around`. */
+  readonly args?: readonly string[];
   /**
    * Copy and initialize the working copy. If that needs the outputs of other roots, it happens only with
    * `readsOutputs`.

@@ -207,6 +207,7 @@ export {
   secretLabelsInState,
   shownState,
 } from "./shown-state/shown-state.js";
+export { concealUnchecked, uncheckedOutput } from "./shown-state/unchecked-outputs.js";
 export type { StateCopy } from "./state/copies/copy-history.js";
 export {
   acceptInKept,

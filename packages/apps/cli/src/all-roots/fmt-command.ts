@@ -30,7 +30,7 @@ export function fmt(formatHere: Command["run"]): Command {
       const names = await selectNames(set, selection, run);
       if (names === undefined) return 1;
       const all = codeDirectories(names.flatMap((name) => set.roots.get(name) ?? []));
-      return inDirectories(job, job.flags.recursive ? outermost(all) : all, formatHere, () => options);
+      return inDirectories(job, job.flags.recursive ? outermost(all) : all, formatHere, options);
     },
   });
 }

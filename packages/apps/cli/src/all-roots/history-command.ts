@@ -1,16 +1,19 @@
 import { splitRootAddress } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { compareStrings } from "@landform/cty";
+import { type Diagnostic, once } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { formatPlainJson } from "@landform/json-output";
-import type { Limit } from "@landform/project/history";
+import { missingStateError, openForReading, type Root } from "@landform/multi-root";
+import type { Limit, VersionReader } from "@landform/project/history";
 import { matchesRootPrefix } from "@landform/repository/roots";
 import { historyFlags, historyOptions, parseLimit } from "../arguments/history-flags.js";
 import type { CommandContext } from "../command.js";
-import { withHistory } from "../operations/open-history.js";
+import { withHistoryOf } from "../operations/open-history.js";
 import { checkAddress, type Extent, readHistory, selectionIn } from "../operations/read-history.js";
 import type { EntryDocument } from "../views/history-document.js";
 import { entryText, notesText, restoreText, timeText } from "../views/history-text.js";
 import { report, reportError } from "../views/report.js";
-import { inEachRoot } from "./each-root-commands.js";
+import { inEachRoot } from "./in-each-root.js";
 import { rootList } from "./root-listeners.js";
 import { rootsCommand } from "./roots-command.js";
 
@@ -44,7 +47,7 @@ export const stateHistory = rootsCommand({
         const timeMs = time?.getTime() ?? (entry.deleted ? Number.MAX_VALUE : 0);
         timeline.entries.push({ root: root.name, entry, timeMs });
       };
-      const result = await withHistory(context, undefined, async (reader) => {
+      const result = await withHistoryOfRoot(context, root, wanted !== undefined, async (reader) => {
         const selection = wanted && selectionIn(context, reader, wanted.address);
         unknown.push(selection?.problems ?? []);
         const read = await readHistory(reader, { limit, selection, onEntry });
@@ -57,12 +60,33 @@ export const stateHistory = rootsCommand({
     // A component that one root lacks may be in another.
     const namesNothing = timeline.entries.length === 0 && unknown.every(({ length }) => length > 0);
     if (namesNothing && report(job.context, unknown[0] ?? [])) return 1;
-    timeline.entries.sort((a, b) => b.timeMs - a.timeMs);
+    timeline.entries.sort((a, b) => b.timeMs - a.timeMs || compareStrings(a.root, b.root));
+    timeline.roots.sort((a, b) => compareStrings(a.root, b.root));
     if (job.flags.json) showDocument(job.context, timeline, limit);
     else showText(job.context, timeline, limit, wanted !== undefined);
     return code;
   },
 });
+
+/** Open a root, with or without `init`, and call `use`. Returns the exit code. */
+async function withHistoryOfRoot(
+  context: CommandContext,
+  root: Root,
+  showsValues: boolean,
+  use: (reader: VersionReader) => Promise<number>,
+): Promise<number> {
+  const options = { ...root.options, ...context.forProjects, showSensitive: context.showSensitive };
+  const { value: opened, diagnostics, sources } = await openForReading({ ...root, options });
+  if (report(context, diagnostics, { sources }) || opened === undefined) return 1;
+  const { project, isInitialized, lacksModules } = opened;
+  const detail = `Only the root's providers and modules can tell which are secret. To see the others, run "${commandOf(project.dialect)} init".`;
+  const warn = once(async () => report(context, [{ severity: "warning", summary: "Values are hidden", detail }]));
+  const how = isInitialized || !showsValues ? {} : { uninitialized: { lacksModules, onHidden: () => void warn() } };
+  return withHistoryOf(context, project, how, async (reader) => {
+    const isMissing = !isInitialized && reader.session.latest === undefined && !reader.session.manager.damage;
+    return isMissing && report(context, [missingStateError(project)]) ? 1 : use(reader);
+  });
+}
 
 function showDocument({ terminal }: CommandContext, timeline: Timeline, { since }: Limit): void {
   const entries = timeline.entries.map(({ root, entry }) => ({ root, ...entry }));

@@ -6,10 +6,8 @@ import {
   explainRoots,
   initRoots,
   isUnplanned,
-  keptDependencies,
   maskDependencySecrets,
   outputsOfRoots,
-  planFileOf,
   type RootsPlan,
   selectRoots,
   validateRoots,
@@ -25,10 +23,10 @@ import { refusesSecret } from "../views/refuse-secret.js";
 import { reportError } from "../views/report.js";
 import { addressesIn, similarAddress } from "../views/similar-address.js";
 import { openSaved, planSelected } from "./change-commands.js";
-import { inEachDirectory } from "./in-each-directory.js";
 import { eachOption, outDirOption, ownPlanFiles, ownPlanFlags } from "./own-plans.js";
 import { inRoot, rootList } from "./root-listeners.js";
 import { type RootsJob, rootsCommand } from "./roots-command.js";
+import { showEachRoot } from "./show-each-root.js";
 import {
   explanationsText,
   formatFlags,
@@ -183,11 +181,7 @@ export function show(showHere: Command["run"]): Command {
       const [file] = job.args;
       const format = formatOf(job.flags);
       const own = await ownPlanFiles(job.flags, file);
-      if (own !== undefined || file === undefined) {
-        const options = format === "text" ? [] : [`-${format}`];
-        const kept = own && (await keptDependencies(job.set, job.selection, own, job.run));
-        return inEachDirectory(job, showHere, (root) => options.concat((own && planFileOf(root, own)) ?? []), kept);
-      }
+      if (own !== undefined || file === undefined) return showEachRoot(job, showHere, format, own);
       const plan = await openSaved(job, file, "show");
       if (plan === undefined || (format === "json" && (await refusesRootsDocument(job.context, plan)))) return 1;
       await showRootsPlan(job, plan, format);

@@ -1,10 +1,11 @@
 // `modules -all` and `providers -all`. Each line starts with its root, so that a search for a source finds the roots.
+import { compareStrings } from "@landform/cty";
 import { formatJson, type Json } from "@landform/json-output";
 import { flag } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { declaredModules, moduleEntries, modulesText } from "../operations/list-modules.js";
 import { providersFlags, showProviders } from "../operations/list-providers.js";
-import { inEachRoot } from "./each-root-commands.js";
+import { inEachRoot } from "./in-each-root.js";
 import { rootsCommand } from "./roots-command.js";
 
 export const modules = rootsCommand({
@@ -15,7 +16,7 @@ export const modules = rootsCommand({
   mostArguments: 0,
   printsDocument: () => true,
   async run(job) {
-    const roots: Json[] = [];
+    const roots: { readonly path: string; readonly modules: Json }[] = [];
     const code = await inEachRoot(job, async (context, { name }) => {
       const declared = await declaredModules(context);
       if (declared === undefined) return 1;
@@ -23,6 +24,7 @@ export const modules = rootsCommand({
       else withoutEmptyLines(context).terminal.out(modulesText(declared));
       return 0;
     });
+    roots.sort((a, b) => compareStrings(a.path, b.path));
     // An empty list after an error would read as "no modules".
     if (job.flags.json && (code === 0 || roots.length > 0))
       job.context.terminal.out(`${formatJson({ format_version: "1.0", roots })}\n`);

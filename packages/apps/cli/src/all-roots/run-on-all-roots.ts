@@ -2,7 +2,7 @@ import { invariant } from "@landform/diagnostics";
 import type { Command } from "../command.js";
 import { apply, destroy, plan } from "./change-commands.js";
 import { drift } from "./drift-command.js";
-import { providersLock } from "./each-root-commands.js";
+import { providersLock } from "./lock-providers-command.js";
 import { fmt } from "./fmt-command.js";
 import { stateHistory } from "./history-command.js";
 import { graph, init, output, show, validate, why } from "./inspect-commands.js";

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { asMap, asString, compareStrings, elementsOf, hasMark, type Value, withoutMarks } from "@landform/cty";
-import { escapeLine, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { escapeLine, fileProblem, isRecord, type WithDiagnostics } from "@landform/diagnostics";
 import { dialects } from "@landform/dialect";
 import { formatJson, type Json, jsonEqual, valueJson } from "@landform/json-output";
 import { openUnitCommands, type RenderedUnit, runInUnits, type UnitCommands } from "@landform/multi-root";
@@ -27,6 +27,7 @@ interface UnitCommand<Flags extends FlagSet, T> {
     results: ReadonlyMap<string, T>,
     flags: FlagValues<Flags>,
     context: CommandContext,
+    isAll: boolean,
   ) => Promise<number>;
 }
 
@@ -41,20 +42,21 @@ export const render = inOneOrAll({
   ],
   flags: { json: flag.bool(), write: flag.bool(), out: flag.string() },
   run: (unit) => unit.render(),
-  async show(results, { json, write, out }, context) {
+  async show(results, { json, write, out }, context, isAll) {
     for (const [directory, unit] of results) {
-      const line = `${formatJson(jsonOf(unit.config))}\n`;
       if (!write && out === "") {
         const findSecret = () =>
           jsonEqual(jsonOf(unit.config), jsonOf(unit.config, unit)) ? undefined : `the unit in ${directory}`;
         if (json && refusesSecret(context, findSecret)) return 1;
-        context.terminal.out(json ? line : `${formatJson(jsonOf(unit.config, unit), "indented")}\n`);
+        const config = jsonOf(unit.config, json ? undefined : unit);
+        const document = isAll && isRecord(config) ? { root: directory, ...config } : config;
+        context.terminal.out(`${json ? formatJson(document) : formatJson(document, "indented")}\n`);
         continue;
       }
       const file = path.resolve(directory, out || "terragrunt.rendered.json");
       try {
         mkdirSync(path.dirname(file), { recursive: true });
-        await writeInPlace(file, line);
+        await writeInPlace(file, `${formatJson(jsonOf(unit.config))}\n`);
       } catch (error) {
         return reportError(context, "Failed to write file", `${file} cannot be written: ${fileProblem(error, file)}.`);
       }
@@ -103,7 +105,7 @@ function inOneOrAll<Flags extends FlagSet, T>(definition: UnitCommand<Flags, T>)
       const unit = await openUnitCommands(file, { ...units, ...runner });
       const { value, diagnostics } = await definition.run(unit);
       report(context, diagnostics, { sources: unit.sources() });
-      return value === undefined ? 1 : show(new Map([[".", value]]), parsed.flags, context);
+      return value === undefined ? 1 : show(new Map([[".", value]]), parsed.flags, context, false);
     },
   };
   const all = rootsCommand({
@@ -119,7 +121,7 @@ function inOneOrAll<Flags extends FlagSet, T>(definition: UnitCommand<Flags, T>)
       const done = new Map(
         [...results].flatMap(([root, value]) => (value === undefined ? [] : [[root, value] as const])),
       );
-      return (await show(done, job.flags, job.context)) || Number(done.size < results.size);
+      return (await show(done, job.flags, job.context, true)) || Number(done.size < results.size);
     },
   });
   return { one, all };

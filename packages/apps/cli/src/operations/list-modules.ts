@@ -11,7 +11,10 @@ import { type TreeLine, treeText } from "../views/tree.js";
 export async function declaredModules(context: CommandContext): Promise<readonly DeclaredModule[] | undefined> {
   const project = await loadProject(context);
   if (project === undefined) return undefined;
-  const { value: manifest, diagnostics } = await readModuleManifest(project.dataDirectory.modulesManifest);
+  const { value: manifest, diagnostics } = await readModuleManifest(
+    project.dataDirectory.modulesManifest,
+    project.directory,
+  );
   return report(context, diagnostics) ? undefined : declaredIn(project.root, manifest);
 }
 

@@ -91,6 +91,22 @@ export function concealedParts(
   };
 }
 
+/** A function that gives `label` for a root output that uses one of `objects`, or with `missingModules` a module that is not installed. */
+export function outputsUsing(
+  root: ModuleNode,
+  objects: readonly AbsResource[],
+  { label, missingModules }: { readonly label: string; readonly missingModules: boolean },
+): (name: string) => string | undefined {
+  const paths = [{ path: [], marks: concealingMarks(label) }];
+  const copies = copyTaints(objects.map((address) => ({ address, paths })));
+  const taints = new ModuleTaints(root, undefined, {
+    depth: 0,
+    copies,
+    missingModule: missingModules ? label : undefined,
+  });
+  return (name) => (wholly([taints.output(name)]) === false ? undefined : label);
+}
+
 /**
  * A function that lists the arguments of a resource which its schema calls sensitive and which are given a secret. In a
  * state, they have the same mark as those that are given a plain value.

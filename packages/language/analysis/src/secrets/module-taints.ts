@@ -52,6 +52,8 @@ interface Trace {
   readonly ignoresNonsensitive?: boolean | undefined;
   /** With this, every secret taints. Without it, only those that a state does not mark. */
   readonly sensitiveNames?: SensitiveNames;
+  /** The taint of all that comes from a module which is not installed. */
+  readonly missingModule?: string | undefined;
   /** Which instance keys are traced. */
   readonly keys?: "computed" | "received";
 }
@@ -227,7 +229,7 @@ export class ModuleTaints {
   /** A reference to one output follows only that one, because modules can use each other's outputs. */
   #call(name: string, steps: Traversal["steps"]): Taint {
     const child = this.child(name);
-    if (child === undefined) return false;
+    if (child === undefined) return this.#trace.missingModule ?? false;
     const { call, module } = child.#node;
     const outputStep = isRepeated(call) ? 1 : 0;
     const output = nameOf(steps[outputStep]);

@@ -3,13 +3,9 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import {
   assumeReceivedSecrets,
   concealedOutputs,
-  concealIfRecordIsLost,
   countObjects,
-  findReceivedSecrets,
-  hasCurrentRecord,
   openProject,
   StateSession,
-  schemasForCopies,
   withBackend,
   withoutCreatingWorkspace,
   workspacesIfMissing,
@@ -17,7 +13,6 @@ import {
 import type { ModuleFetcher } from "@landform/repository/picture";
 import { sketchRoot } from "@landform/repository/picture";
 import { backendOfRoot, inputsOfRoot, loadUninitializedRoot } from "@landform/repository/states";
-import { isReadOnlyMode } from "@landform/system";
 import type { LoadedRoot, StoredOutputs } from "../loaded-root.js";
 import type { Root, RootsRun } from "../root.js";
 import { projectWithUnitErrors } from "../root-unit.js";
@@ -85,14 +80,12 @@ async function loadWithoutInit(
 
 /**
  * Read a root's stored outputs, without a lock and without creating its workspace. An output is concealed if it derives from a secret in `links`, or if
- * the stored marks say so. `findsCopies` also loads schemas, to conceal copies of secrets. In read-only mode, it reads
- * the states that this one reads as well. With `trustsRecord`, a current record of marks takes the place of the schemas.
+ * the stored marks say so.
  */
 export async function readOutputs(
   { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
   links: readonly RootLink[] = [],
-  { findsCopies = false, trustsRecord = false } = {},
 ): Promise<StoredOutputs> {
   const linked = withCrossRootSecretsMasked(project, [...links]);
   const reader = withoutCreatingWorkspace(linked);
@@ -102,13 +95,8 @@ export async function readOutputs(
   if (session === undefined) return { value: undefined, diagnostics };
   const found = [...diagnostics, ...session.journalWarnings];
   const { state } = session.manager;
-  const readsOthers = findsCopies && isReadOnlyMode(project.env);
-  if (readsOthers) await findReceivedSecrets(linked, state);
-  else if (links.some(({ isUnread }) => isUnread)) await assumeReceivedSecrets(linked, state, "linked");
-  const needsSchemas = findsCopies && !(trustsRecord && hasCurrentRecord(linked));
-  const schemas = needsSchemas ? await schemasForCopies(linked, state) : undefined;
-  const outputs = hasErrors(found) ? undefined : concealedOutputs(state, linked, schemas);
-  const value = outputs && findsCopies ? concealIfRecordIsLost(outputs, linked) : outputs;
+  if (links.some(({ isUnread }) => isUnread)) await assumeReceivedSecrets(linked, state, "linked");
+  const value = hasErrors(found) ? undefined : concealedOutputs(state, linked);
   const all = [...found, ...(await session.close())];
   const isMissing = !session.manager.exists && (await workspacesIfMissing(reader)) !== undefined;
   return {

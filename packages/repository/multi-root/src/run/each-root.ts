@@ -11,11 +11,8 @@ import {
   operationCanceled,
   validateProject,
 } from "@landform/project";
-import { backendOfRoot, recordBackendArguments } from "@landform/repository/states";
-import { isReadOnlyMode } from "@landform/system";
-import { readOutputs } from "../link/load-root.js";
+import { recordBackendArguments } from "@landform/repository/states";
 import { recordWorkspace } from "../link/record-workspace.js";
-import type { Outputs } from "../loaded-root.js";
 import { hasNewBackendAfterMove, willPlanMoveOldState, withAllRootsBackendAdvice } from "../moves/changed-backend.js";
 import type { Root, RootSet, RootsRun } from "../root.js";
 import { createSharedDownloads } from "../root-downloads.js";
@@ -35,7 +32,7 @@ export type InitRootsOptions = Pick<
  */
 export type ByRoot<T> = ReadonlyMap<string, T | undefined> | undefined;
 
-/** Initialize the selected roots, one at a time, because they may share a plugin cache. */
+/** Initialize the selected roots, several at once. They install their providers in turn. */
 export function initRoots(set: RootSet, selection: RootSelection, options: InitRootsOptions, run: RootsRun) {
   return initSelectedRoots(set, selection, options, run, new Map());
 }
@@ -94,7 +91,8 @@ function initSelectedRoots(
     const shown = hasOtherBackend ? diagnostics.map((each) => withAllRootsBackendAdvice(each, root)) : diagnostics;
     return { value: true, diagnostics: [...shown, ...unrecorded, ...unselected], sources: value.lookup };
   };
-  return runInSelectedRoots(set, selection, { ...run, rootParallelism: 1 }, (root) => init(root));
+  // The environments of a directory share its lock files.
+  return runInSelectedRoots(set, selection, run, (root) => init(root), { turnOf: ({ options }) => options.directory });
 }
 
 /** Install only the modules, which needs neither a backend nor providers. */
@@ -125,42 +123,20 @@ export function validateRoots(set: RootSet, selection: RootSelection, run: Roots
   );
 }
 
-/** `findsCopies` conceals the outputs that copy a secret, which read-only mode always does. `readOutputs` describes `trustsRecord`. */
-export function outputsOfRoots(
-  set: RootSet,
-  selection: RootSelection,
-  run: RootsRun,
-  { findsCopies = false, trustsRecord = false } = {},
-): Promise<ByRoot<Outputs>> {
-  return runInSelectedRoots(
-    set,
-    selection,
-    run,
-    withUnitHooks<Outputs>(async (root) => {
-      const { name, options, backendConfig = [], unit } = root;
-      const { value: project } = await openProject(options);
-      const { rootErrors, lookup: sources } = project;
-      if (rootErrors.length > 0) return { value: undefined, diagnostics: rootErrors, sources };
-      const backend = await backendOfRoot(project, backendConfig);
-      if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics, sources };
-      const search = { findsCopies: findsCopies || isReadOnlyMode(project.env), trustsRecord };
-      return { ...(await readOutputs({ name, project }, run, unit?.links, search)), sources };
-    }),
-  );
-}
-
 /** Call `work` in each selected root. A unit is initialized first, and its hooks run around it. */
 export function visitRoots<T>(
   set: RootSet,
   selection: RootSelection,
   run: RootsRun,
   work: (root: Root) => Promise<T>,
+  order?: RootOrder<T>,
 ): Promise<ByRoot<T>> {
   return runInSelectedRoots(
     set,
     selection,
     run,
     withUnitHooks(async (root) => ({ value: await work(root), diagnostics: [] })),
+    order,
   );
 }
 
@@ -177,30 +153,55 @@ export async function runInUnits<T>(
   return results && new Map([...results].filter(([name]) => set.roots.get(name)?.unit));
 }
 
+interface RootOrder<T> {
+  /** Whether this result ends a run that fails fast, as an error does. */
+  readonly hasFailed?: (value: T) => boolean;
+  /** Roots with the same key run one after the other. */
+  readonly turnOf?: (root: Root) => string;
+  /** Called for each root that has started, in the order of the selection, before its diagnostics are reported. */
+  readonly onEnd?: (name: string) => void;
+}
+
+/** Run several roots at once. Their diagnostics are reported in the order of the selection. */
 export async function runInSelectedRoots<T>(
   set: RootSet,
   selection: RootSelection,
   run: RootsRun,
   work: (root: Root) => Promise<RootResult<T>>,
+  { turnOf = ({ name }) => name, onEnd, hasFailed }: RootOrder<T> = {},
 ): Promise<ByRoot<T>> {
   const names = await selectNames(set, selection, run);
   const limiter = new Limiter(run.rootParallelism);
   let firstFailure: string | undefined;
-  const visit = async (root: Root): Promise<[string, T | undefined]> => {
+  const visit = async (root: Root): Promise<RootResult<T> | undefined> => {
     const isSkipped = run.signal.aborted || (run.failsFast === true && firstFailure !== undefined);
     run.onStage?.(root.name, isSkipped ? "skipped" : "started", isSkipped ? firstFailure : undefined);
-    if (isSkipped) return [root.name, undefined];
+    if (isSkipped) return undefined;
     const { problems = [] } = root;
-    const { value, diagnostics, sources }: RootResult<T> = hasErrors(problems)
+    const result: RootResult<T> = hasErrors(problems)
       ? { value: undefined, diagnostics: problems, sources: set.sources }
       : await work(root);
-    run.report(root.name, diagnostics, sources);
-    if (hasErrors(diagnostics)) firstFailure ??= root.name;
+    if (hasErrors(result.diagnostics) || (result.value !== undefined && hasFailed?.(result.value)))
+      firstFailure ??= root.name;
     else run.onStage?.(root.name, "done");
-    return [root.name, hasErrors(diagnostics) ? undefined : value];
+    // The sources are the text of the whole configuration.
+    return result.diagnostics.length > 0 ? result : { value: result.value, diagnostics: [] };
   };
-  const roots = names?.flatMap((name) => set.roots.get(name) ?? []);
-  const results = roots && new Map(await Promise.all(roots.map((root) => limiter.run(() => visit(root)))));
+  const turns = new Map<string, Limiter>();
+  let reported: Promise<unknown> = Promise.resolve();
+  const start = (root: Root): Promise<[string, T | undefined]> => {
+    const turn = turns.getOrInsertComputed(turnOf(root), () => new Limiter(1));
+    const ended = Promise.all([turn.run(() => limiter.run(() => visit(root))), reported]);
+    const entry = ended.then(([result]): [string, T | undefined] => {
+      if (result === undefined) return [root.name, undefined];
+      onEnd?.(root.name);
+      run.report(root.name, result.diagnostics, result.sources);
+      return [root.name, hasErrors(result.diagnostics) ? undefined : result.value];
+    });
+    reported = entry;
+    return entry;
+  };
+  const results = names && new Map(await Promise.all(names.flatMap((name) => set.roots.get(name) ?? []).map(start)));
   if (run.signal.aborted) run.report(undefined, [operationCanceled]);
   return results;
 }

@@ -29,6 +29,7 @@ export interface StoredState extends StateName {
   readonly state: State;
   /** False if nothing was ever stored. A root that lacks `init` is not read then. */
   readonly exists: boolean;
+  readonly isInitialized: boolean;
   /** A remote module is not installed, so references cannot be followed through it. */
   readonly lacksModules: boolean;
 }
@@ -121,7 +122,7 @@ async function readOne<T>(
   if (isReadOnlyMode(project.env)) await findReceivedSecrets(project, state);
   const backend = settings.type.name;
   const location = shownLocation({ ...project, type: backend, config: settings.config });
-  const value = await use({ ...named, source, project, state, exists, lacksModules });
+  const value = await use({ ...named, source, project, state, exists, isInitialized, lacksModules });
   return { value: { ...named, kind: "read", place: { backend, location, isInitialized }, value }, diagnostics };
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import type { InitOptions, Project } from "@landform/project";
-import { ambiguousVariableFileErrors, unitOptions } from "@landform/repository/units";
+import { ambiguousVariableFileErrors, extraArguments, unitOptions } from "@landform/repository/units";
 import { isReadOnlyMode } from "@landform/system";
 import type { Unit } from "@landform/terragrunt";
 import type { Root } from "../root.js";
@@ -72,10 +72,12 @@ export async function runBetweenHooks<T extends { readonly diagnostics: readonly
   if (opened === undefined || diags.hasErrors) return undefined;
   diags.addAll(await runBeforeHooks(opened.prepared, command));
   if (diags.hasErrors) return undefined;
-  const hidesSecrets = command === "output" || (command === "state" && isReadOnlyMode(tree.runner.options.env));
+  const hidesSecrets =
+    command === "output" || command === "show" || (command === "state" && isReadOnlyMode(tree.runner.options.env));
   const links = hidesSecrets ? await tree.outputs.linksForStoredSecrets(described.file) : [];
   const options = await withCurrentWorkspace(opened.root.options);
-  const result = await work(withUnitMembers({ ...opened.root, options }, { links }));
+  const args = extraArguments(opened.prepared.unit, opened.prepared.settings, command);
+  const result = await work(withUnitMembers({ ...opened.root, options }, { links, args }));
   saveLockFile(opened.prepared, diags);
   diags.addAll(await runAfterHooks(opened.prepared, command, failureText(result.diagnostics)));
   return result;

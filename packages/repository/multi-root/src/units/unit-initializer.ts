@@ -34,8 +34,8 @@ export type InitRequest = "backend" | "dependency" | "all" | Partial<InitOptions
 export class UnitInitializer {
   readonly #options: RunnerOptions;
   readonly #contexts: HookContexts;
-  /** Only one `init` runs at a time, because units may share a plugin cache. */
-  readonly #limiter = new Limiter(1);
+  /** By working directory. Without shared downloads, which install providers in turn, all units have one. */
+  readonly #limiters = new Map<string | undefined, Limiter>();
   /** For each working directory that this command has initialized, its `-backend-config` arguments as JSON. */
   readonly #initialized = new Map<string, string>();
   /** The configuration files of the units whose source has changed since their last `init`. */
@@ -123,9 +123,10 @@ export class UnitInitializer {
   /** Run `init` under the unit's `retry` rules. */
   async #runInit(context: HookContext, options: InitOptions): Promise<WithDiagnostics<Project>> {
     const { signal, downloads } = this.#options;
+    const limiter = this.#limiters.getOrInsertComputed(downloads && options.directory, () => new Limiter(1));
     const { value, diagnostics } = await withRetries(
       context,
-      () => this.#limiter.run(() => initProject({ signal, downloads, ...options })),
+      () => limiter.run(() => initProject({ signal, downloads, ...options })),
       (result) => failureText(result.diagnostics),
       signal,
     );

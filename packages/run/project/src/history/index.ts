@@ -4,5 +4,5 @@ export { findVersion } from "./find-version.js";
 export { viewerFor } from "./known-secrets.js";
 export { restoreVersion } from "./restore-version.js";
 export { SelectedSteps } from "./selected-steps.js";
-export { type ReadVersion, VersionReader } from "./version-reader.js";
+export { type ReadVersion, type Uninitialized, VersionReader } from "./version-reader.js";
 export { type Limit, type Step, usualLimit, walkHistory } from "./walk-history.js";

@@ -40,15 +40,22 @@ export async function viewerFor(
 
 /** What today's code and remote states mark, and the schemas of `providers`. */
 export async function knownSecrets(reader: VersionReader, providers: readonly Provider[]): Promise<KnownSecrets> {
-  const { project, current, history, session } = reader;
+  const { project, current, history, session, uninitialized } = reader;
   await reader.findSecrets();
   const schemas = await SchemaCatalog.load(project, providers);
   const { root, stateReads } = project;
+  const marked = markedToday(project, schemas, session.latestState);
+  // What `init` would install could mark any value. A record has the marks of its time.
+  const isUnchecked = uninitialized !== undefined && (uninitialized.lacksModules || schemas.problems.length > 0);
   return {
     hasUnmarkedSecrets: history.hasUnmarkedSecrets === true,
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
-    pathsOf: markedToday(project, schemas, session.latestState),
+    pathsOf(entry, value, version) {
+      if (!isUnchecked || version.marks.isComplete || entry.kind === "data") return marked(entry, value, version);
+      if (project.showSensitive !== true) uninitialized.onHidden();
+      return placesMatching(value, entry.kind === "output" ? [] : ["*"]);
+    },
     isInSchema({ provider, instance }, name) {
       const block = schemas.blockOf(provider, instance.resource);
       return block !== undefined && (block.attributes.has(name) || block.blockTypes.has(name));

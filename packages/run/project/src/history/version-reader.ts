@@ -23,6 +23,13 @@ export interface ReadVersion extends StoredVersion {
   readonly unreadable?: string;
 }
 
+/** What is known of a root that is read without `init`. */
+export interface Uninitialized {
+  readonly lacksModules: boolean;
+  /** Called whenever values are hidden that an `init` might show. */
+  readonly onHidden: () => void;
+}
+
 /** Reads the versions of one state, and counts the work for a display of progress. */
 export class VersionReader {
   readonly project: Project;
@@ -30,12 +37,19 @@ export class VersionReader {
   readonly history: StateHistory;
   /** Makes the secrets of other states known to the project, once. Only a viewer needs them. */
   readonly findSecrets: () => Promise<void>;
+  readonly uninitialized: Uninitialized | undefined;
   readonly progress = { versions: 0, bytes: 0 };
   readonly #record: MarksRecord;
   readonly #serials = new Map<string, Promise<HistoryResult<number | undefined>>>();
   #current: (ReadVersion & { readonly contents: StateContents }) | undefined;
 
-  constructor(project: Project, session: StateSession, findSecrets = async (): Promise<void> => {}) {
+  constructor(
+    project: Project,
+    session: StateSession,
+    findSecrets = async (): Promise<void> => {},
+    uninitialized?: Uninitialized,
+  ) {
+    this.uninitialized = uninitialized;
     this.findSecrets = once(findSecrets);
     this.project = project;
     this.session = session;

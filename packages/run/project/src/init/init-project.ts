@@ -168,16 +168,19 @@ async function install(
   scope: Pick<InitProvidersOptions, "state" | "only">,
 ): Promise<readonly Diagnostic[]> {
   const { upgrade = false, pluginDirectories, onProvider, readOnlyLockFile = false } = options;
-  const { locks, diagnostics } = await initProviders(project, {
-    ...scope,
-    upgrade,
-    launchDirectory: path.resolve(project.directory),
-    env: project.env,
-    signal: options.signal,
-    downloads: options.downloads,
-    ...(pluginDirectories && { pluginDirectories }),
-    ...(onProvider && { onEvent: onProvider }),
-  });
+  const run = () =>
+    initProviders(project, {
+      ...scope,
+      upgrade,
+      launchDirectory: path.resolve(project.directory),
+      env: project.env,
+      signal: options.signal,
+      downloads: options.downloads,
+      ...(pluginDirectories && { pluginDirectories }),
+      ...(onProvider && { onEvent: onProvider }),
+    });
+  // The roots of one command may share a plugin cache.
+  const { locks, diagnostics } = await (options.downloads?.inTurn("providers", run) ?? run());
   if (hasErrors(diagnostics)) return unlessCanceled(diagnostics, options);
   const saved = await saveLocks(project, locks, { readOnly: readOnlyLockFile });
   return [...diagnostics, ...saved.diagnostics];

@@ -1,7 +1,6 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { StateStore } from "@landform/state";
-import { isReadOnlyMode } from "@landform/system";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { makeWorkspace } from "../make-workspace.js";
 import { emptyBackend } from "../read-only-backend.js";
@@ -42,11 +41,7 @@ export async function createPgBackend(settings: PgSettings, context: BackendCont
   // A reader needs no privilege to create anything. If it may not read either, its read fails.
   const isDeniedReader = context.readOnly === true && failure?.code === insufficientPrivilege && connection.isOpen;
   if (failure !== undefined && !isDeniedReader) return { value: undefined, diagnostics: [problem(failure.message)] };
-  if (
-    (isReadOnlyMode(context.env) || isDeniedReader) &&
-    settings.makes.table &&
-    (await lacksTable(connection, settings))
-  )
+  if (context.readOnly && settings.makes.table && (await lacksTable(connection, settings)))
     return { value: emptyBackend, diagnostics: [] };
   return { value: new PgBackend(connection, configs, settings, context), diagnostics: [] };
 }
@@ -64,7 +59,7 @@ async function prepare(
 ): Promise<PgProblem | undefined> {
   const schema = quotedName(settings.schema);
   const table = `${schema}.${quotedName(settings.table)}`;
-  const makes = isReadOnlyMode(context.env) ? { schema: false, table: false, index: false } : settings.makes;
+  const makes = context.readOnly ? { schema: false, table: false, index: false } : settings.makes;
   if (makes.schema) {
     // `IF NOT EXISTS` needs the privilege to create schemas even if this one exists.
     const found = await connection.query("SELECT 1 FROM information_schema.schemata WHERE schema_name = $1", [

@@ -99,7 +99,9 @@ export class Organization {
     if (this.#project === "") return undefined;
     const data = { type: "projects", attributes: { name: this.#project } };
     const project = await this.#client.resource("POST", `${this.#path}/projects`, data);
-    return isTfeError(project) ? this.#projectError("create", project) : project;
+    if (!isTfeError(project)) return project;
+    // Another root may have created it at the same moment.
+    return (await this.#findProject()) ?? this.#projectError("create", project);
   }
 
   #projectError(verb: string, error: TfeError): TfeError {

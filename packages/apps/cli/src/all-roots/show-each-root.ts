@@ -1,0 +1,39 @@
+import { escapeLine } from "@landform/diagnostics";
+import { keptDependencies, matchNames, type OwnPlanFiles, planFileOf, type Root } from "@landform/multi-root";
+import { takeFlags } from "@landform/system";
+import { operandsLast } from "@landform/terragrunt";
+import { takeViewFlags } from "../arguments/view-flags.js";
+import type { Command, CommandContext } from "../command.js";
+import { inEachRoot } from "./in-each-root.js";
+import type { RootsJob } from "./roots-command.js";
+
+/** Run `showHere`, the command without `-all`, on the state of each root, or on its `own` plan file. */
+export async function showEachRoot(
+  job: Omit<RootsJob, "flags">,
+  showHere: Command["run"],
+  format: string,
+  own: OwnPlanFiles | undefined,
+): Promise<number> {
+  const kept = own ? await keptDependencies(job.set, job.selection, own, job.run) : [];
+  const selected = kept.length === 0 ? undefined : await matchNames(job.set, job.selection, job.run);
+  const selection = selected ? { names: selected.filter((name) => !kept.includes(name)) } : job.selection;
+  const showOne = (context: CommandContext, root: Root): Promise<number> => {
+    const file = own && planFileOf(root, own);
+    const extra = takeFlags(takeViewFlags(root.unit?.args ?? []).rest, ["var", "var-file"]).rest;
+    const args = operandsLast([...extra, ...(format === "text" ? [] : [`-${format}`]), ...(file ? [file] : [])]);
+    context.terminal.err(`# ${escapeLine(root.name)}\n`);
+    return showHere({ ...(format === "json" ? namingRoot(context, root) : context), typedArguments: args }, args);
+  };
+  return inEachRoot({ ...job, selection }, showOne, { isBare: true });
+}
+
+/** Give the document that the command prints the member `root`. It may be a server's text, so it is not parsed. */
+function namingRoot(context: CommandContext, { name }: Root): CommandContext {
+  const { terminal } = context;
+  let isNamed = false;
+  const out = (text: string): void => {
+    terminal.out(isNamed ? text : text.replace(/^\{/, () => `{"root":${JSON.stringify(name)},`));
+    isNamed = true;
+  };
+  return { ...context, terminal: { ...terminal, out } };
+}
