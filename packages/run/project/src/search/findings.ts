@@ -34,7 +34,7 @@ export interface Failure extends Cause {
   readonly first: string;
 }
 
-export interface SearchedPlace {
+interface SearchedPlace {
   readonly root: string;
   /** Undefined in the entry for workspaces that could not be listed. */
   readonly workspace: string | undefined;

@@ -2,7 +2,6 @@ export {
   type FoundObject,
   hiddenOf,
   qualified,
-  type SearchedPlace,
   type SearchResult,
   searchResult,
   valuesOf,
