@@ -29,7 +29,8 @@ export async function measureState(seed, cloud, { inOrder = false } = {}) {
   return Number(seconds.toFixed(1));
 }
 
-function clientOf({ latencyMs, hasQuotas = false, lateShare = 0 }) {
+/** The `call` for one account of a cloud. */
+export function clientOf({ latencyMs, hasQuotas = false, lateShare = 0 }, onRefusal = () => {}) {
   const accepts = new Map();
   async function send(service, label) {
     for (let refused = 0; ; refused++) {
@@ -38,6 +39,7 @@ function clientOf({ latencyMs, hasQuotas = false, lateShare = 0 }) {
       // A latency varies by a fifth, or all requests would move in step.
       await sleep(latencyMs * (0.8 + 0.4 * ((chance * 1000) % 1)) + (chance < lateShare ? 2000 : 0));
       if (isAccepted) return;
+      onRefusal();
       // The AWS provider waits one to two seconds, and twice as long after each further refusal.
       await sleep(1000 * Math.min((1 + chance) * 2 ** refused, 300));
     }

@@ -18,8 +18,13 @@ const providerOf = (type) => type.split("_")[0];
  * it `needs`, `isData`, `isNew`, an `alias` and further `code`. `call(kind, block, id)` stands for each read, plan and
  * import. It resolves to "gone", "failed" or nothing.
  */
-export async function virtualPlan({ blocks, code = "", call, context }) {
-  const priorState = stateOf(blocks);
+export async function virtualPlan(input) {
+  return inVirtualTime(await preparePlan(input));
+}
+
+/** The result starts the plan, on a clock that the caller has made virtual. */
+export async function preparePlan({ blocks, code = "", call, context }) {
+  const priorState = readStateFile(encode(stateTextOf(blocks)), dialect).value.state;
   const operation = {
     config: await configOf(blocks.map(codeOf).join("") + code),
     providers: { get: ({ type }) => providerWith(type, blocks, call) },
@@ -33,13 +38,14 @@ export async function virtualPlan({ blocks, code = "", call, context }) {
   const backend = { type: "local", config: emptyObjectValue, workspace: "default" };
   const selection = { targets: [], excludes: [], forceReplace: [] };
   const request = { mode: "normal", priorState, variables: new Map(), refresh: true, backend, ...selection };
-  return inVirtualTime(async () => ({ ...(await plan(operation, request)), seconds: performance.now() / 1000 }));
+  return async () => ({ ...(await plan(operation, request)), seconds: performance.now() / 1000 });
 }
 
-function codeOf({ type, count, needs = [], isData, alias, code = "" }) {
+/** A block's `suffix` is a template that must give no text. */
+export function codeOf({ type, count, needs = [], isData, alias, suffix = "", code = "" }) {
   return `${isData ? "data" : "resource"} "${type}" "all" {
   count      = ${count}
-  name       = "${type} \${count.index}"
+  name       = "${type} \${count.index}${suffix}"
   depends_on = [${needs.map((need) => `${need}.all`).join(", ")}]
   ${alias === undefined ? "" : `provider = ${providerOf(type)}.${alias}`}
   ${code}
@@ -60,21 +66,27 @@ async function configOf(code) {
   return value.root;
 }
 
-function stateOf(blocks) {
+export function stateTextOf(blocks, { namespace = `${registryHost}/hashicorp`, outputs = {} } = {}) {
   const resources = blocks
     .filter(({ isData, isNew }) => !isData && !isNew)
     .map(({ type, count, alias }) => ({
       mode: "managed",
       type,
       name: "all",
-      provider: `provider["${registryHost}/hashicorp/${providerOf(type)}"]${alias === undefined ? "" : `.${alias}`}`,
+      provider: `provider["${namespace}/${providerOf(type)}"]${alias === undefined ? "" : `.${alias}`}`,
       instances: Array.from({ length: count }, (_, at) => ({ index_key: at, attributes: { name: `${type} ${at}` } })),
     }));
-  const file = { version: 4, terraform_version: dialect.version, serial: 1, lineage: "virtual", resources };
-  return readStateFile(encode(JSON.stringify(file)), dialect).value.state;
+  return JSON.stringify({
+    version: 4,
+    terraform_version: dialect.version,
+    serial: 1,
+    lineage: "virtual",
+    outputs,
+    resources,
+  });
 }
 
-function providerWith(name, blocks, call) {
+export function providerWith(name, blocks, call) {
   const schema = { name: attr.string({ required: true }) };
   async function answer(kind, block, object, error) {
     const outcome = await call(kind, block, object.name);
@@ -100,7 +112,11 @@ function providerWith(name, blocks, call) {
     defineProvider({
       name,
       version: "5.100.0",
-      schema: { max_retries: optionalNumber, token_bucket_rate_limiter_capacity: optionalNumber },
+      schema: {
+        profile: attr.string({ optional: true }),
+        max_retries: optionalNumber,
+        token_bucket_rate_limiter_capacity: optionalNumber,
+      },
       resources: own.filter(({ isData }) => !isData).map(resourceOf),
       dataSources: own.filter(({ isData }) => isData).map(dataSourceOf),
     }),

@@ -20,6 +20,8 @@ export function createWorkplace(tool, mirror) {
     AWS_EC2_METADATA_DISABLED: "true",
   };
   return {
+    home,
+    env,
     write: (files) => writeFiles(cwd, files),
     read: (name) => readFileSync(path.join(cwd, name), "utf8"),
     remove: () => removeDirectory(home),

@@ -4,6 +4,7 @@ import { appendFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { quotas, sharedQuota } from "./catalog.mjs";
 import { createQuota } from "./quota.mjs";
+import { quotasAt } from "./quota-server.mjs";
 
 const longestBackOffSeconds = 20;
 
@@ -18,12 +19,13 @@ export function connect(settings) {
   const slowed = ({ burst, perSecond }) => createQuota({ burst, perSecond: perSecond / settings.slowdown });
   const shared = settings.shared_quota ? slowed(sharedQuota) : undefined;
   const accepts = Object.fromEntries(Object.entries(quotas).map(([name, quota]) => [name, shared ?? slowed(quota)]));
+  const ask = settings.quota_port ? quotasAt(settings.quota_port, settings.profile) : (service) => accepts[service]();
   const log = (call) => appendFileSync(settings.log, `${JSON.stringify({ ...call, end: now() })}\n`);
 
   /** Returns how often the request was refused. The back-off is that of the AWS SDK for Go. */
   async function send(service, label) {
     for (let refused = 0; ; refused++) {
-      const isAccepted = !settings.quotas || accepts[service]();
+      const isAccepted = !settings.quotas || (await ask(service));
       if (settings.latency_ms > 0) await wait(settings.latency_ms);
       if (isAccepted) return refused;
       await wait(1000 * Math.min(chanceOf(`${label} ${refused}`) * 2 ** (refused + 1), longestBackOffSeconds));

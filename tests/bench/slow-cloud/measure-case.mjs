@@ -18,7 +18,7 @@ export const instantCloud = {
   drift: false,
 };
 
-const mirror = createMirror();
+export const mirror = createMirror();
 
 function createMirror() {
   const platform = `${process.platform}_${process.arch === "x64" ? "amd64" : process.arch}`;

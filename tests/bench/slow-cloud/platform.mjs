@@ -5,7 +5,7 @@ export const logName = "calls.jsonl";
 
 export const objectsOf = (services) => 92 + 29 * services;
 
-const requirement = `terraform {
+export const requirement = `terraform {
   required_providers {
     aws = { source = "${sources.aws}" }
   }
@@ -128,12 +128,16 @@ const inNetwork = (name) => `module "${name}" {
 }
 `;
 
-const platform = (services) => ({
+export const moduleFiles = {
   "network/main.tf": network,
   "cluster/main.tf": cluster,
   "database/main.tf": database,
   "edge/main.tf": edge,
   "service/main.tf": service,
+};
+
+const platform = (services) => ({
+  ...moduleFiles,
   "main.tf": `module "network" {
   source = "./network"
   name   = "network"

@@ -56,6 +56,8 @@ const provider = defineProvider({
     quotas: attr.bool({ required: true }),
     shared_quota: attr.bool({ required: true }),
     drift: attr.bool({ required: true }),
+    quota_port: attr.number({ optional: true }),
+    profile: attr.string({ optional: true }),
     token: attr.string({ optional: true }),
   },
   configure: ({ config }) => connect(config),

@@ -151,6 +151,17 @@ const tools: readonly Benchmark[] = [
     prints: /\| first \| 100 ms, quotas \| \d/,
   },
   {
+    script: "virtual-roots.mjs",
+    options: "--cases chain-quotas,unlisted --seeds 1",
+    prints: /\| chain-quotas \| \d.*\| unlisted \| \d+ s \(0\) \| \d/s,
+  },
+  {
+    script: "shared-quotas.mjs",
+    options: "--environments 1 --services 1 --latency 1",
+    needs: ["terraform", "terragrunt 1.0"],
+    prints: /\| 4 \| terragrunt \| 121 \|.*\| all \| 121 \|.*\| units \| 121 \|.*\| ci \| 121 \|/s,
+  },
+  {
     script: "slow-cloud.mjs",
     options: "--cases quotas,apply --services 1 --latency 1 --time-scale 0.0001 --sides terraform,tuned",
     needs: ["terraform"],
@@ -159,6 +170,12 @@ const tools: readonly Benchmark[] = [
 ];
 
 const server: readonly Benchmark[] = [
+  {
+    script: "server-slow-cloud.mjs",
+    options: "--services 1 --latency 1",
+    needs: ["PostgreSQL"],
+    prints: /landform: 121 objects in \d/,
+  },
   {
     script: "server-scale.mjs",
     options: "--workspaces=400 --runs=400 --teams=80 --requests=1 --largest-only",
