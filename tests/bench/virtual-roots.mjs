@@ -64,23 +64,33 @@ function cellsOf(results) {
   const ratios = (side, other) => results.map((result) => result[side].seconds / result[other].seconds);
   const refused = (side) => Math.round(results.reduce((sum, result) => sum + result[side].refused, 0) / results.length);
   const cell = (side) => `${median(ratios(side, "peer")).toFixed(2)} (${refused(side)})`;
-  const first = [`${median(results.map(({ peer }) => peer.seconds)).toFixed(0)} s (${refused("peer")})`, cell("now")];
+  const first = [
+    `${median(results.map(({ peer }) => peer.seconds)).toFixed(0)} s (${refused("peer")})`,
+    median(ratios("least", "peer")).toFixed(2),
+    cell("now"),
+  ];
   if (results.some(({ release }) => release === undefined)) return first;
   const changes = ratios("now", "release");
   return [...first, cell("release"), changes.filter((ratio) => ratio > 1.1).length, Math.max(...changes).toFixed(2)];
 }
 
 async function compare() {
-  const { measurePeer, measureOwn } = await load(path.dirname(tests));
+  const { leastSeconds, measurePeer, measureOwn } = await load(path.dirname(tests));
   const recorded = JSON.parse(readFileSync(recording, "utf8"));
   console.log("Median ratios to Terragrunt's order, with the mean number of refused requests.\n");
-  console.log("| Case | Terragrunt's order | Now | Release | A tenth slower than it | Worst ratio to it |");
-  console.log("|---|--:|--:|--:|--:|--:|");
+  console.log(
+    "| Case | Terragrunt's order | The quotas' limit | Now | Release | A tenth slower than it | Worst ratio to it |",
+  );
+  console.log("|---|--:|--:|--:|--:|--:|--:|");
   for (const name of caseNames) {
     const results = [];
     for (const seed of seeds) {
       const others = recorded[name]?.[seed] ?? { peer: await measurePeer(cases[name], seed) };
-      results.push({ ...others, now: await measureOwn(cases[name], seed) });
+      results.push({
+        ...others,
+        least: { seconds: leastSeconds(cases[name], seed) },
+        now: await measureOwn(cases[name], seed),
+      });
     }
     console.log(`| ${[name, ...cellsOf(results)].join(" | ")} |`);
   }

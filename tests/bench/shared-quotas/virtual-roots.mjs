@@ -7,6 +7,7 @@ import { inVirtualTime } from "../../support/virtual-time.mjs";
 import { clientOf } from "../random-states/measure-state.mjs";
 import { randomState } from "../random-states/random-state.mjs";
 import { codeOf, preparePlan, providerWith, stateTextOf } from "../random-states/virtual-plan.mjs";
+import { quotas } from "../slow-cloud/catalog.mjs";
 import { providersByDirectory } from "./plugins-in-memory.mjs";
 
 /** Random states at a quarter of their size. Chains have the same code, so they read the same services at the same time. */
@@ -21,6 +22,18 @@ function rootsOf({ environments, depth, accounts }, seed) {
       blocks: blocks.map((block) => ({ ...block, count: Math.ceil(block.count / 4) })),
     };
   });
+}
+
+/** No order of requests can take less than the busiest service needs to accept them all. */
+export function leastSeconds(chosen, seed) {
+  if (!chosen.cloud.hasQuotas) return 0;
+  const blocks = rootsOf(chosen, seed).flatMap(({ account, blocks }) => blocks.map((block) => ({ ...block, account })));
+  const byQuota = Map.groupBy(blocks, ({ account, service }) => `${account} ${service}`);
+  const seconds = byQuota.values().map((group) => {
+    const { burst, perSecond } = quotas[group[0].service];
+    return (group.reduce((sum, { count, requests }) => sum + count * requests, 0) - burst) / perSecond;
+  });
+  return Math.max(0, ...seconds);
 }
 
 /** `callOf` gives a root's client, and `counts` throws unless each object was read once. */
