@@ -87,10 +87,11 @@ export class S3StateStore implements StateStore {
         return content === undefined ? otherSpelling.read() : { value: content, diagnostics: [] };
       const diagnostics = (await otherSpelling?.check(content)) ?? [];
       if (diagnostics.length > 0) return { value: undefined, diagnostics };
-      const found = content === undefined ? "" : digestOf(content);
       const expected = await table?.digest();
       this.#storedDigest = expected;
-      if (expected === undefined || expected === found || expected === object?.metadata[previousDigest])
+      if (expected === undefined) return { value: content, diagnostics: [] };
+      const found = content === undefined ? "" : digestOf(content);
+      if (expected === found || expected === object?.metadata[previousDigest])
         return { value: content, diagnostics: [] };
       this.#log.warn?.(`state md5 mismatch: expected '${expected}', got '${found}'`);
       if (!(await mayRetry())) return damagedRead(content, wrongContent(this.#place, found, expected), options);
