@@ -85,6 +85,13 @@ describe("state list -all without init", () => {
     { words: ["-show=self.id", "-id=web", "shop:*"], want: ["shop (workspace prod):terraform_data.web\tweb"] },
     { words: ["-contains=nowhere"], want: [] },
     {
+      words: [
+        '-show=[self.output.ip, self.output.token, self.input.ip, self.input["token"], keys(self.input)]',
+        "*.app",
+      ],
+      want: ['shop:terraform_data.app\t["10.0.9.9","(sensitive value)","10.0.9.9","(sensitive value)",["ip","token"]]'],
+    },
+    {
       words: ["-contains=hunter2"],
       want: ["shop:random_password.db\tresult", "shop:terraform_data.app\tinput.token, output.token"],
     },

@@ -53,11 +53,11 @@ class JsonParser {
   /** The next character that is no blank; "" at the end. */
   peek(): string {
     const text = this.#text;
+    let position = this.#position;
     // A read past the end would make V8 discard the optimized code.
-    for (; this.#position < text.length; this.#position++) {
-      if (!isBlank(text.charCodeAt(this.#position))) return text.charAt(this.#position);
-    }
-    return "";
+    while (position < text.length && isBlank(text.charCodeAt(position))) position++;
+    this.#position = position;
+    return position < text.length ? text.charAt(position) : "";
   }
 
   #take(pattern: RegExp): string {

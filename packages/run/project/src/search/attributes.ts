@@ -5,6 +5,7 @@ import {
   dynamicNull,
   dynamicUnknown,
   type JsonNode,
+  normalizeString,
   numberValue,
   objectValue,
   parseNumber,
@@ -17,8 +18,10 @@ import { isValidIdentifier, quoteText } from "@landform/hcl";
 /** The way to a part of an object. Undefined stands for an element of a set. */
 export type Place = readonly (string | number | undefined)[];
 
-/** `stored` as a value that is unknown at the `hidden` places. It has only the attributes that are `wanted`, if that is given. */
-export function attributesValue(stored: JsonNode, hidden: readonly Place[], wanted?: ReadonlySet<string>): Value {
+const whole: readonly Place[] = [[]];
+
+/** `stored` as a value that is unknown at the `hidden` places. Its objects have only what leads to or lies in a `wanted` place. */
+export function attributesValue(stored: JsonNode, hidden: readonly Place[], wanted: readonly Place[] = whole): Value {
   const node = unwrapped(stored);
   if (isHidden(node, hidden)) return dynamicUnknown;
   switch (node.kind) {
@@ -35,8 +38,13 @@ export function attributesValue(stored: JsonNode, hidden: readonly Place[], want
     case "array":
       return tupleValue(node.items.map((item, index) => attributesValue(item, below(hidden, index))));
     case "object": {
-      const members = node.members.filter(({ name }) => wanted?.has(name) !== false);
-      return objectValue(new Map(members.map(({ name, item }) => [name, attributesValue(item, below(hidden, name))])));
+      const isWhole = wanted.some(({ length }) => length === 0);
+      const members = new Map<string, Value>();
+      for (const { name, item } of node.members) {
+        const parts = isWhole ? whole : below(wanted, normalizeString(name));
+        if (parts.length > 0) members.set(name, attributesValue(item, below(hidden, name), parts));
+      }
+      return objectValue(members);
     }
   }
 }
@@ -86,6 +94,6 @@ function canTake(step: Place[number], node: JsonNode): boolean {
   return names.includes(step) || names.join() !== "type,value";
 }
 
-function below(hidden: readonly Place[], key: string | number): readonly Place[] {
-  return hidden.length === 0 ? hidden : hidden.filter(([step]) => step === key).map((place) => place.slice(1));
+function below(places: readonly Place[], key: string | number): readonly Place[] {
+  return places.length === 0 ? places : places.filter(([step]) => step === key).map((place) => place.slice(1));
 }

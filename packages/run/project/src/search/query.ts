@@ -1,4 +1,4 @@
-import { bool, convert, isConversionError, type Value, withoutMarksDeep } from "@landform/cty";
+import { bool, convert, isConversionError, normalizeString, type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
 import { dialects, languageOf } from "@landform/dialect";
 import {
@@ -12,6 +12,7 @@ import {
 } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { functionAccess } from "../function-access.js";
+import type { Place } from "./attributes.js";
 
 /** A search as the user has written it. An object must meet all conditions. */
 export interface SearchRequest {
@@ -38,8 +39,8 @@ export interface QueryExpression {
   readonly option: "-where" | "-show";
   readonly text: string;
   readonly syntax: Expression;
-  /** The attributes of `self` that it uses. Undefined if it may use any. */
-  readonly attributes: ReadonlySet<string> | undefined;
+  /** The parts of `self` that it may use. Only these are made into values. */
+  readonly attributes: readonly Place[];
 }
 
 /** Why an object has no answer. It never quotes a value, so it can be printed in any mode. */
@@ -82,7 +83,7 @@ function parse(option: QueryExpression["option"], text: string, diags: Diagnosti
   const [error] = diagnostics.filter(({ severity }) => severity === "error");
   if (error !== undefined) {
     fail(error.summary, error.detail);
-    return { option, text, syntax, attributes: undefined };
+    return { option, text, syntax, attributes: [] };
   }
   const traversals = traversalsIn(syntax, ({ name }) => {
     if (readsSomething.test(name))
@@ -99,8 +100,17 @@ function parse(option: QueryExpression["option"], text: string, diags: Diagnosti
         "Unknown variable",
         `Only "self" is defined. Write self.${root} for an attribute, or "${root}" for a string, and put the whole option in single quotes.`,
       );
-  const names = traversals.map(({ steps: [first] }) => (first?.kind === "attribute" ? first.name : undefined));
-  return { option, text, syntax, attributes: names.every((name) => name !== undefined) ? new Set(names) : undefined };
+  return { option, text, syntax, attributes: traversals.map(leadingNames) };
+}
+
+/** The names before the first index. */
+function leadingNames({ steps }: Traversal): Place {
+  const names: string[] = [];
+  for (const step of steps) {
+    if (step.kind !== "attribute") break;
+    names.push(normalizeString(step.name));
+  }
+  return names;
 }
 
 /** The result is unknown wherever it depends on an unknown part of `self`. That of `-where` is a bool, and not null. */

@@ -123,7 +123,7 @@ async function examine(
   if (node.kind !== "object") return isSearch ? fail(oldFormat) : undefined;
   if (
     id !== undefined &&
-    !rawEquals(attributesValue(node, unseen, new Set(["id"])), objectValue(new Map([["id", stringValue(id)]])))
+    !rawEquals(attributesValue(node, unseen, [["id"]]), objectValue(new Map([["id", stringValue(id)]])))
   )
     return undefined;
   if (contains !== undefined && placesWith(contains, node, unseen, false).length === 0) return undefined;
