@@ -101,6 +101,25 @@ it("does so for a pull request", async () => {
   expect({ code, calls }, stderr).toEqual({ code: 0, calls: withHeadStart });
 });
 
+it("does not start a provider early that runs the user's programs", async () => {
+  const files = filesOf({
+    hasUnits: false,
+    roots: [
+      { name: "r0", above: [], zones: [], count: 1, edits: [] },
+      { name: "r1", above: [{ name: "r0", way: "state" }], zones: [], count: 1, edits: [] },
+    ],
+  });
+  const source = 'terraform {\n required_providers {\n cloud = { source = "hashicorp/shell" }\n }\n}\n';
+  const directory = temporaryDirectory({ ...files, "r0/source.tf": source, "r1/source.tf": source }, onTestFinished);
+  Object.assign(world.cloud, { objects: {}, call: () => {} });
+  const providers = { "hashicorp/shell": cloudProvider(sdk, world.cloud) };
+  const roots = await openAll({ directory, env: { HOME: directory, LANDFORM_DIALECT: "terraform" }, providers });
+  await roots.apply(await roots.plan());
+  const calls = watchCalls();
+  await roots.plan();
+  expect(calls).toEqual({ before: [], after: expect.arrayContaining(["read r1 main"]) });
+});
+
 it("reads again if the state was written meanwhile", async () => {
   const home = await deployed("state");
   const calls = watchCalls(() => {

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { attr, createProvider, defineProvider, defineResource } from "@landform/provider-sdk";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";
 import { contextFor, formatDiagnostics, planRequest } from "../testing/engine-fixture.js";
@@ -12,7 +12,7 @@ const objects = (count, type = "aws_vpc") =>
   `resource "${type}" "all" {\n count = ${count}\n name = "${type}\${count.index}"\n}\n`;
 
 /** A deployed root. `calls` has each later call, and a read fails if `onRead` resolves to "failed". */
-async function deployed(code, onRead = async (_name) => {}) {
+async function deployed(code, onRead = async (_name) => {}, onClose = () => {}) {
   const calls = [];
   let open = 0;
   const resources = ["aws_vpc", "aws_lambda_invocation"].map((type) =>
@@ -35,7 +35,7 @@ async function deployed(code, onRead = async (_name) => {}) {
   const start = async () => {
     const provider = await create();
     open++;
-    return Object.assign(provider, { close: async () => void open-- });
+    return Object.assign(provider, { close: async () => onClose(open--) });
   };
   const contextOf = async (text) => ({
     ...(await contextFor({ "main.tf": text }, new TestCloud())),
@@ -136,4 +136,31 @@ it("stops the early reads of all roots at a failure, which the plan does not inh
   expect([...(await first.plan(failing)), ...(await second.plan(later))]).toEqual([]);
   expect(first.calls).toEqual(["configure null", "aws_vpc0", "aws_vpc0"]);
   expect(second.calls).toEqual(["configure null", "aws_vpc0"]);
+});
+
+it("closes a provider whose read ignores the request to stop, if no plan follows", async () => {
+  const [hasStarted, isClosed] = [Promise.withResolvers(), Promise.withResolvers()];
+  let isReading = false;
+  const onRead = () => {
+    isReading = true;
+    hasStarted.resolve();
+    return isClosed.promise;
+  };
+  const root = await deployed(objects(1), onRead, () => isReading && isClosed.resolve());
+  const early = root.begin();
+  await hasStarted.promise;
+  await early.close();
+  expect(root.openProviders()).toBe(0);
+});
+
+it("hands nothing over after ten minutes, when a provider's token may be about to expire", async () => {
+  const root = await deployed(objects(1));
+  const early = root.begin();
+  await early.ended;
+  const later = performance.now() + 11 * 60_000;
+  const clock = vi.spyOn(performance, "now").mockReturnValue(later);
+  onTestFinished(() => clock.mockRestore());
+  expect(early.handOver()).toBeUndefined();
+  await early.close();
+  expect(root.openProviders()).toBe(0);
 });

@@ -4,6 +4,9 @@ import { KeptAnswers } from "./kept-answers.js";
 import { KeptProviders } from "./kept-providers.js";
 import { type EarlyRequest, readStoredObjects } from "./read-stored-objects.js";
 
+/** Credentials that a provider got when it was configured can expire: Vault's after 20 minutes, by default. */
+const longestWaitMs = 10 * 60_000;
+
 /** What lets one plan use an early refresh. */
 export interface HandedOver {
   readonly adopt: (source: ProviderSource) => ProviderSource;
@@ -19,6 +22,7 @@ export class EarlyRefresh {
   readonly #providers = new KeptProviders();
   readonly #isUseful = Promise.withResolvers<boolean>();
   readonly #reads: TimedRead[] = [];
+  readonly #createdAt = performance.now();
   #end: Promise<void> = Promise.resolve();
   #isStopped = false;
 
@@ -61,10 +65,11 @@ export class EarlyRefresh {
     void this.#end.then(() => this.#isUseful.resolve(false));
   }
 
-  /** Stop, and give what there is to a plan. Undefined if the refresh was stopped before. */
+  /** Stop, and give what there is to a plan. Undefined if the refresh was stopped before, or began too long ago. */
   handOver(): HandedOver | undefined {
     if (this.#isStopped) return undefined;
     this.stop();
+    if (performance.now() - this.#createdAt > longestWaitMs) return undefined;
     return { adopt: (source) => this.#providers.adopting(source, this.#end), aroundRefresh: this.#answers.reuse };
   }
 

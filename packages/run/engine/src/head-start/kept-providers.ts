@@ -10,6 +10,8 @@ interface Kept {
   readonly request: ConfigureRequest;
   readonly provider: Provider;
   readonly response: Promise<DiagnosticsResponse>;
+  /** Closes the provider only once. */
+  readonly close: () => Promise<void>;
 }
 
 const tooLate = errorAt(undefined, "Provider not configured early", "The plan of this root has started.");
@@ -26,10 +28,12 @@ export class KeptProviders {
   keeping(source: ProviderSource, onKept: () => void): ProviderSource {
     return wrapped(source, (provider, address) => {
       let isKept = false;
+      let closing: Promise<void> | undefined;
+      const close = (): Promise<void> => (closing ??= provider.close());
       return forwarding(() => provider, {
         configure: async (request) => {
           if (this.#isStopped) return { diagnostics: [tooLate] };
-          const kept = { address, request, provider, response: provider.configure(request) };
+          const kept = { address, request, provider, response: provider.configure(request), close };
           this.#untaken.add(kept);
           try {
             isKept = !hasErrors((await kept.response).diagnostics);
@@ -39,7 +43,7 @@ export class KeptProviders {
           if (isKept) onKept();
           return kept.response;
         },
-        close: async () => (isKept ? undefined : provider.close()),
+        close: async () => (isKept ? undefined : close()),
       });
     });
   }
@@ -82,13 +86,13 @@ export class KeptProviders {
     this.#isStopped = true;
   }
 
-  /** Close the providers that no plan has taken. */
+  /** Close the providers that no plan has taken. That ends their calls, for many providers ignore the request to stop. */
   async close(earlyEnd: Promise<void>): Promise<void> {
-    await Promise.allSettled([...this.#untaken].map(({ provider }) => provider.stop()));
-    await earlyEnd;
     const left = [...this.#untaken];
     this.#untaken.clear();
-    await Promise.allSettled(left.map(({ provider }) => provider.close()));
+    await Promise.allSettled(left.map(({ provider }) => provider.stop()));
+    await Promise.allSettled(left.map(({ close }) => close()));
+    await earlyEnd;
   }
 
   #take(address: Address, { config, deferralAllowed }: ConfigureRequest): Kept | undefined {

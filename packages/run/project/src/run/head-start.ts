@@ -25,6 +25,9 @@ export interface WaitingRoot {
   readonly options: RequestOptions;
 }
 
+/** These providers run the user's programs, which may have effects, or read a `TF_VAR_` variable that is not yet set. */
+const programRunners: ReadonlySet<string> = new Set(["shell", "scripted", "toolbox", "multiverse", "universe"]);
+
 interface Signals {
   readonly signal: AbortSignal;
   readonly abandon?: AbortSignal | undefined;
@@ -86,7 +89,8 @@ export class HeadStart {
   }
 
   async #start({ project, variables, options }: WaitingRoot): Promise<void> {
-    const mayStart = (provider: Provider): boolean => gainsByHeadStart(project, provider);
+    const mayStart = (provider: Provider): boolean =>
+      !programRunners.has(provider.type) && gainsByHeadStart(project, provider);
     const providers = usedProviders({ config: project.root, dialect: project.dialect }, emptyState);
     if (!providers.values().some(mayStart) || !(await refreshesEverything(project, options))) return;
     if (project.loadErrors.length > 0 || hasProgram(project.root) || hasErrors(await selectionProblems(project)))
