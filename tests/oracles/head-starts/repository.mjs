@@ -103,7 +103,8 @@ output "all" {
 }
 
 function linkOf({ name, way }) {
-  if (way !== "state")
+  if (way === "unit") return `variable "${name}" {\n  type = any\n}`;
+  if (way === "input")
     return `variable "${name}" {\n  type = any\n  default = { value = "", id = "", zone = "none" }\n}`;
   return `data "terraform_remote_state" "${name}" {\n  backend = "local"\n  config = { path = "../${name}/terraform.tfstate" }\n}`;
 }

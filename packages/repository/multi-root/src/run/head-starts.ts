@@ -14,8 +14,8 @@ export function createHeadStarts({
 }: Pick<Planning, "set" | "moves">): (root: LinkedRoot, run: RootsRun) => HeadStart | undefined {
   const places = new EarlyPlaces();
   return (root, run) => {
-    const { name, isLoaded, diagnostics, inputs } = root;
-    const isSound = isLoaded && !hasErrors([...diagnostics, ...inputs.diagnostics, ...moves.diagnosticsOf(name)]);
+    const { name, isLoaded, diagnostics } = root;
+    const isSound = isLoaded && !hasErrors([...diagnostics, ...moves.diagnosticsOf(name)]);
     if (!isSound || moves.transferOf(name) !== undefined || followsHooks(root, set)) return undefined;
     return new HeadStart(waitingRoot(root, run), places, run);
   };
@@ -34,6 +34,7 @@ function followsHooks(root: LinkedRoot, { roots, selected }: Planning["set"]): b
 }
 
 async function waitingRoot(root: LinkedRoot, run: RootsRun): Promise<WaitingRoot | undefined> {
+  // In `root.inputs`, a unit lacks the required variables that outputs set.
   const known = root.unit ? await root.unit.beforeOutputs(root, run) : { inputs: root.inputs, run };
   if (known === undefined || hasErrors(known.inputs.diagnostics)) return undefined;
   const variables = new Map(known.inputs.value);
