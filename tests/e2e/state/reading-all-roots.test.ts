@@ -112,6 +112,35 @@ output "plain" { value = "visible" }`,
     }
   });
 
+  it.each([
+    ["a backend", local("a")],
+    ["no backend", ""],
+  ])("hides what a missing module has marked since the last apply, with %s", async (_, backend) => {
+    const module = (sensitive) =>
+      `variable "p" {\n default = "${secret}"\n sensitive = ${sensitive}\n}
+resource "terraform_data" "x" { input = var.p }
+output "password" {\n value = var.p\n sensitive = ${sensitive}\n}`;
+    const box = setUp({ ".library/main.tf": module(false) }, "terraform-1.9");
+    const code = `module "m" { source = "${path.join(box.directory, ".library")}" }
+output "url" { value = module.m.password }
+output "plain" { value = "visible" }`;
+    box.write({ "a/main.tf": backend + code });
+    await box.succeed("init -all");
+    await box.succeed("apply -all -auto-approve");
+    box.write({ ".library/main.tf": module(true) });
+    const expectHidden = async () => {
+      expect.soft(await box.succeed("output -all")).toBe('# a\nplain = "visible"\nurl = <sensitive>\n');
+      const history = await box.succeed("state history -all -json module.m.terraform_data.x");
+      expect.soft(history).toContain("input");
+      expect.soft(history).not.toContain(secret);
+    };
+    await expectHidden();
+    rmSync(path.join(box.directory, "a/.terraform/modules"), { recursive: true });
+    await expectHidden();
+    box.forget("a");
+    await expectHidden();
+  });
+
   it("hides another state's secret, although the files do not show whose state that is", async () => {
     const box = setUp({
       "db/main.tf": `terraform {\n backend "local" {}\n}\noutput "s" {\n value = "${secret}"\n sensitive = true\n}`,

@@ -229,6 +229,40 @@ it("searches one state, and keeps OpenTofu's -json for a plain list", async () =
   });
 });
 
+describe.each([[[]], [["-json"]], [["-all"]]])("a plain list with %j in read-only mode", (options) => {
+  const dialect = "terraform";
+  it("does not confirm a secret ID", async () => {
+    const extra = { sensitive_attributes: [[{ type: "get_attr", value: "id" }]] };
+    const box = inProcessSandbox({
+      "main.tf": 'terraform {\n  backend "local" {}\n}\n',
+      "terraform.tfstate": stateWith({ "terraform_data.a": { id: "hunter2", extra }, "terraform_data.b": { id: "b" } }),
+    });
+    await box.run(["init"], { dialect });
+    const list = (id, env) => box.run(["state", "list", ...options, `-id=${id}`], { dialect, env });
+    expect((await list("hunter2", {})).stdout).toContain("terraform_data.a");
+    expect(await list("hunter2", readOnly)).toEqual(await list("wrong", readOnly));
+    expect((await list("b", readOnly)).stdout).toContain("terraform_data.b");
+  });
+
+  it("does not confirm a part of a secret key", async () => {
+    const box = inProcessSandbox({
+      "db/main.tf": 'output "s" {\n  value = "hunter2-hunter2"\n  sensitive = true\n}\n',
+      "app/main.tf": `data "terraform_remote_state" "db" {
+  backend = "local"\n  config = { path = "../db/terraform.tfstate" }\n}
+resource "terraform_data" "x" { for_each = toset([data.terraform_remote_state.db.outputs.s]) }`,
+    });
+    const applied = await box.run(["apply", "-all", "-auto-approve"], { dialect });
+    expect(applied.code, applied.stderr).toBe(0);
+    const command = [...(options.includes("-all") ? [] : ["-chdir=app"]), "state", "list", ...options];
+    const list = async (guess, env) => {
+      const { code, stdout, stderr } = await box.run([...command, `terraform_data.x["${guess}"*]`], { dialect, env });
+      return [code, stdout.replaceAll(guess, ""), stderr.replaceAll(guess, "")];
+    };
+    expect((await list("hun", {}))[0]).toBe(0);
+    expect(await list("hun", readOnly)).toEqual(await list("xyz", readOnly));
+  });
+});
+
 it("has the same search in the library", async () => {
   const { directory } = repository(undefined, withVault).box;
   const roots = await openAll({ directory, init: false });

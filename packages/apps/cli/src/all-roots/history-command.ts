@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { splitRootAddress } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { type Diagnostic, once } from "@landform/diagnostics";
@@ -81,7 +82,9 @@ async function withHistoryOfRoot(
   const { project, isInitialized, lacksModules } = opened;
   const detail = `Only the root's providers and modules can tell which are secret. To see the others, run "${commandOf(project.dialect)} init".`;
   const warn = once(async () => report(context, [{ severity: "warning", summary: "Values are hidden", detail }]));
-  const how = isInitialized || !showsValues ? {} : { uninitialized: { lacksModules, onHidden: () => void warn() } };
+  // A root without a backend block counts as initialized, whatever else it lacks.
+  const isInstalled = isInitialized && !lacksModules && existsSync(project.dataDirectory.path);
+  const how = isInstalled || !showsValues ? {} : { uninitialized: { lacksModules, onHidden: () => void warn() } };
   return withHistoryOf(context, project, how, async (reader) => {
     const isMissing = !isInitialized && reader.session.latest === undefined && !reader.session.manager.damage;
     return isMissing && report(context, [missingStateError(project)]) ? 1 : use(reader);

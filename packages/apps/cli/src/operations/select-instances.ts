@@ -53,7 +53,16 @@ export async function selectInstances(
   const problems = unmatched.map(({ filter }) => notInStateError(filter, found.project, state));
   if (report(context, problems)) return undefined;
   const selected = filters.length === 0 ? all : matched.flatMap(({ instances }) => instances);
-  return withId(selected, parsed.flags.id);
+  const { id } = parsed.flags;
+  if (id === undefined || !isReadOnlyMode(context.env)) return withId(selected, id);
+  // An ID may be a secret, which a match would confirm. The search never matches a hidden value.
+  const { searchProject } = await import("@landform/project/search");
+  const addresses = filters.length === 0 ? undefined : parsed.args;
+  const query = { addresses, id, where: undefined, show: [], isSearch: false };
+  const { value, diagnostics } = await searchProject(found, query, parsed.flags.state);
+  if (report(context, [...diagnostics, ...(value?.diagnostics ?? [])])) return undefined;
+  const names = new Set(value?.states.flatMap(({ objects }) => objects.map(({ address }) => address)));
+  return selected.filter(({ address }) => names.has(formatAbsResourceInstance(address)));
 }
 
 /** Undefined after errors, which were shown. */

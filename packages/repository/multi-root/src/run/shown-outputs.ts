@@ -57,7 +57,7 @@ async function outputsIn(
   if (!isInitialized && !isRecorded && !isReadOnly) await findReceivedSecrets(project, state);
   const schemas = trustsRecord && isRecorded ? undefined : await schemasForCopies(project, state);
   const found = concealIfRecordIsLost(concealedOutputs(state, project, schemas), project);
-  const outputs = schemas ? concealUnchecked(found, stored, schemas) : found;
+  const outputs = concealUnchecked(found, stored, schemas);
   if ([...outputs.values()].some(({ secretLabels }) => secretLabels?.includes(uncheckedOutput)))
     run.report(name, [uncheckedWarning(project)]);
   return outputs;

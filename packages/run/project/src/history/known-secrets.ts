@@ -45,14 +45,14 @@ export async function knownSecrets(reader: VersionReader, providers: readonly Pr
   const schemas = await SchemaCatalog.load(project, providers);
   const { root, stateReads } = project;
   const marked = markedToday(project, schemas, session.latestState);
-  // What `init` would install could mark any value. A record has the marks of its time.
+  // What `init` would install could mark any value, also one that a record of its time leaves unmarked.
   const isUnchecked = uninitialized !== undefined && (uninitialized.lacksModules || schemas.problems.length > 0);
   return {
     hasUnmarkedSecrets: history.hasUnmarkedSecrets === true,
     showsAll: project.showSensitive === true,
     values: remoteSecrets(project),
     pathsOf(entry, value, version) {
-      if (!isUnchecked || version.marks.isComplete || entry.kind === "data") return marked(entry, value, version);
+      if (!isUnchecked || entry.kind === "data") return marked(entry, value, version);
       if (project.showSensitive !== true) uninitialized.onHidden();
       return placesMatching(value, entry.kind === "output" ? [] : ["*"]);
     },

@@ -116,7 +116,7 @@ async function examine(
   { isReadOnly, hidden, fail }: Examination,
 ): Promise<Pick<FoundObject, "paths" | "values"> | undefined> {
   // This comes first, or whether an object is refused would tell what it contains.
-  const unseen = isReadOnly && isSearch ? await hidden() : [];
+  const unseen = isReadOnly ? await hidden() : [];
   if ("summary" in unseen) return fail(unseen);
   if (contains !== undefined && text !== "" && !text.includes(contains) && !text.includes("\\")) return undefined;
   const node = parseJsonTree(text);
