@@ -122,6 +122,8 @@ resource "terraform_data" "x" { input = var.p }
 output "password" {\n value = var.p\n sensitive = ${sensitive}\n}`;
     const box = setUp({ ".library/main.tf": module(false) }, "terraform-1.9");
     const code = `module "m" { source = "${path.join(box.directory, ".library")}" }
+# Only a state with a secret gets a record of marks.
+resource "terraform_data" "copy" { input = sensitive("another-secret") }
 output "url" { value = module.m.password }
 output "plain" { value = "visible" }`;
     box.write({ "a/main.tf": backend + code });
