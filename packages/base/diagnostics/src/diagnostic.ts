@@ -1,3 +1,4 @@
+import type { ErrorInputs } from "./error-inputs.js";
 import type { SourceRange } from "./source-range.js";
 
 export type Severity = "error" | "warning";
@@ -12,6 +13,8 @@ export interface Diagnostic {
   readonly detail: string;
   /** Extra advice that Terraform does not give. Shown after `detail` in text output, and omitted from JSON. */
   readonly note?: string;
+  /** Where it failed, and where the user wrote the value. Shown after `note`. */
+  readonly inputs?: ErrorInputs;
   /** The source range of the problem. */
   readonly subject?: SourceRange;
   /** A wider range to show in the snippet. Contains `subject`. */

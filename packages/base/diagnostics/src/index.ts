@@ -19,6 +19,7 @@ export type {
   UnknownOutcome,
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
+export type { ErrorInputs, InputGroup, InputPlace } from "./error-inputs.js";
 export { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";

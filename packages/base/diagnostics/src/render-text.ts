@@ -1,4 +1,5 @@
 import type { Diagnostic } from "./diagnostic.js";
+import { inputLines } from "./error-inputs.js";
 import { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 import { operandLines } from "./operand-lines.js";
 import { type Snippet, type SourceLookup, shownDetail, snippetOf, splitHighlight } from "./snippet.js";
@@ -35,6 +36,8 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
     const width = options.width === 0 ? 0 : options.width - (framed ? 3 : 1);
     lines.push(...wrapParagraphs(escapeMessage(text), width).split("\n"));
   }
+  if (diagnostic.inputs !== undefined)
+    lines.push(...(lines.at(-1) === "" ? [] : [""]), ...inputLines(diagnostic.inputs).map(escapeLine));
   for (const subject of diagnostic.related ?? []) {
     const line = { severity: diagnostic.severity, summary: "", detail: "", subject };
     lines.push("", ...locationLines(line, { ...options, difference: undefined }).slice(0, -1));
