@@ -65,10 +65,9 @@ export function answerRequests(connection: Connection, workspace: Workspace): vo
   const atCursor = <Params extends { textDocument: TextDocumentIdentifier; position: Position }, Result>(
     answer: (document: Document, byte: number, workspace: Workspace, params: Params) => Promise<Result>,
   ) => inFile((document, _, params: Params) => answer(document, document.byteAt(params.position), workspace, params));
-  const plan = new PlanRequests(connection, workspace);
+  const plan = new PlanRequests(connection, workspace, publishDiagnostics(connection, workspace));
   const environments = inFile(environmentChoices(connection, workspace));
 
-  publishDiagnostics(connection, workspace);
   connection.onCompletion(atCursor(completionsAt));
   connection.onCompletionResolve((item) => resolveCompletion(item, workspace));
   connection.onSignatureHelp(atCursor(signatureAt));

@@ -65,7 +65,7 @@ function placeLine(place: InputPlace): string {
   return what === undefined ? `  ${where}` : `  ${where}: ${what}`;
 }
 
-function describePlace({ kind, path, name }: InputPlace): string | undefined {
+export function describePlace({ kind, path, name }: InputPlace): string | undefined {
   const key = typeof name === "number" ? `element ${name}` : JSON.stringify(name);
   switch (kind) {
     case "written":

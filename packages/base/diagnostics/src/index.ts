@@ -19,7 +19,7 @@ export type {
   UnknownOutcome,
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
-export type { ErrorInputs, InputGroup, InputPlace } from "./error-inputs.js";
+export { describePlace, type ErrorInputs, type InputGroup, type InputPlace, inputLines } from "./error-inputs.js";
 export { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
@@ -42,6 +42,7 @@ export {
   withoutLostAdvice,
   withRootOfLostObject,
 } from "./lost-object.js";
+export { mapInputs, placesOf, renameInputFiles, withoutKeys } from "./map-inputs.js";
 export { memoize, once } from "./memoize.js";
 export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";

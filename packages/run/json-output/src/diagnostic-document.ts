@@ -11,6 +11,7 @@ import {
 import { type Diagnostic, type SourceLookup, type SourceRange, shownDetail, snippetOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { functionSignatures, type ParameterSignature } from "@landform/lang";
+import { type InputGroupDocument, inputsDocument } from "./inputs-document.js";
 import type { Json } from "./json.js";
 import { sensitiveJson, unknownJson, valueJson } from "./value-json.js";
 
@@ -27,6 +28,7 @@ export interface DiagnosticDocument {
   /** In OpenTofu: what a failed `==` compared, in the form of a change. */
   readonly difference?: DifferenceDocument;
   readonly deprecation_origin_description?: string;
+  readonly landform_inputs?: readonly InputGroupDocument[];
 }
 
 export interface DifferenceDocument {
@@ -89,7 +91,7 @@ interface FunctionParameterDocument {
 }
 
 export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup): DiagnosticDocument {
-  const { severity, summary, address, subject, extra } = diagnostic;
+  const { severity, summary, address, subject, extra, inputs } = diagnostic;
   const snippet = snippetDocument(diagnostic, sources);
   const difference = differenceDocument(diagnostic);
   // The format has no member for further ranges.
@@ -103,6 +105,7 @@ export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup
     ...(snippet !== undefined && { snippet }),
     ...(difference !== undefined && { difference }),
     ...(extra?.kind === "deprecatedValue" && { deprecation_origin_description: extra.origin }),
+    ...(inputs !== undefined && { landform_inputs: inputsDocument(inputs) }),
   };
 }
 

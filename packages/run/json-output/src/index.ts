@@ -16,6 +16,7 @@ export { itemsIn, objectIn, parseExactJson, textIn } from "./exact-json.js";
 export { type ExplanationsDocument, explanationLine, explanationsDocument } from "./explanation-document.js";
 export { formatDocument, formatJson, formatPlainJson } from "./format-json.js";
 export { functionsDocument } from "./functions-document.js";
+export { decodeInputs, forJsonOf } from "./inputs-document.js";
 export { invocationDocument } from "./invocation-document.js";
 export { ExactNumber, isJsonArray, isJsonObject, type Json, type JsonObject, jsonEqual } from "./json.js";
 export { decisionText, hookLine } from "./log/hook-line.js";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { invariant } from "@landform/diagnostics";
+import { invariant, mapInputs, withoutKeys } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import { createSecretMasker } from "@landform/plan";
 import { loadReviewViews } from "@landform/project";
@@ -107,12 +107,14 @@ export async function storeFailure(error: unknown, secrets: readonly string[]): 
 
 /** Copy diagnostics for storage, masked, and without their values and source snippets. */
 function storableDiagnostics(findings: readonly Diagnostic[], mask: (text: string) => string): readonly Diagnostic[] {
-  return findings.slice(0, mostFindings).map(({ severity, summary, detail, address, subject, extra }) => ({
+  const kept = findings.slice(0, mostFindings).map((each) => mapInputs(each, withoutKeys, mask));
+  return kept.map(({ severity, summary, detail, address, subject, inputs, extra }) => ({
     severity,
     summary: mask(summary),
     detail: mask(detail),
     ...(address !== undefined && { address: mask(address) }),
     ...(subject && { subject }),
+    ...(inputs && { inputs }),
     ...(extra?.kind === "policy" && { extra: { kind: "policy", policy: extra.policy } }),
   }));
 }

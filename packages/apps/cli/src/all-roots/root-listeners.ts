@@ -5,6 +5,7 @@ import {
   escapeLine,
   type LostObject,
   lostObjectsOf,
+  placesOf,
   renderLostObjects,
   shownDetail,
   withoutLostAdvice,
@@ -15,6 +16,18 @@ import type { CommandContext } from "../command.js";
 import { showLockHolder } from "../views/lock-wait.js";
 import { showProgress } from "../views/progress.js";
 import { afterSummary, report } from "../views/report.js";
+
+/** A diagnostic that several roots may have, as it occurred first. */
+interface Repeated {
+  readonly diagnostic: Diagnostic;
+  readonly root: string;
+  /** The roots that show it in full, each with the lines that its value comes from. */
+  readonly shownIn: Map<string, string>;
+  readonly repeats: Set<string>;
+}
+
+/** One error in a shared module can have another cause in each root. */
+const mostMistakesShown = 3;
 
 export interface RootListeners
   extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onTimings" | "onUnsavedState" | "onWaitForLock"> {
@@ -35,7 +48,7 @@ const readEvents: ReadonlySet<string> = new Set(["refreshStart", "readStart", "r
 export function listeners(context: CommandContext, isSummary = false): RootListeners {
   const progress = new Map<string, ReturnType<typeof showProgress>>();
   const errors = new Map<string, Diagnostic[]>();
-  const seen = new Map<string, { readonly diagnostic: Diagnostic; readonly root: string; repeats: Set<string> }>();
+  const seen = new Map<string, Repeated>();
   const lost: LostObject[] = [];
   const measured: RootTimings[] = [];
   const startedAt = performance.now();
@@ -50,10 +63,16 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
       path.basename(subject?.filename ?? ""),
       subject?.start,
     ]);
-    const first = seen.get(key) ?? { diagnostic, root, repeats: new Set() };
+    const first = seen.get(key) ?? { diagnostic, root, shownIn: new Map(), repeats: new Set() };
     seen.set(key, first);
-    if (first.root !== root) first.repeats.add(root);
-    return first.root === root;
+    const { shownIn, repeats } = first;
+    const lines = placesOf(diagnostic)
+      .map(({ source, filename, line }) => source ?? `${filename}:${line}`)
+      .join();
+    const isOwnMistake = lines !== "" && ![...shownIn.values()].includes(lines) && shownIn.size < mostMistakesShown;
+    if (!shownIn.has(root) && (first.root === root || isOwnMistake)) shownIn.set(root, lines);
+    if (!shownIn.has(root)) repeats.add(root);
+    return shownIn.has(root);
   };
   const recordErrors: NonNullable<RootsRun["reportFindings"]> = (root, diagnostics, sources) => {
     for (const each of diagnostics.filter(({ severity }) => severity === "error"))

@@ -1,6 +1,6 @@
 import { type Diagnostic, hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { formatValidation } from "@landform/json-output";
+import { forJsonOf, formatValidation } from "@landform/json-output";
 import { devOverrideWarnings, givenValueProblems, loadTests, openProject, validateProject } from "@landform/project";
 import { flag, parseFlags } from "@landform/system";
 import type { Command, CommandContext } from "../command.js";
@@ -64,7 +64,12 @@ export const validate: Command = {
     found.push(...devOverrideWarnings(project.cliConfig, project.dialect));
     const { lookup } = tests?.value ?? project;
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
-    writeJson?.(formatValidation(found, lookup));
+    writeJson?.(
+      formatValidation(
+        found.map((each) => forJsonOf(context.dialect, each)),
+        lookup,
+      ),
+    );
     if (parsed.flags.json) return hasErrors(found) ? 1 : 0;
     return showText(context, lookup, found);
   },

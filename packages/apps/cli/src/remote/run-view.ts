@@ -5,7 +5,7 @@ import type { RemoteRuns } from "@landform/project";
 import type { CommandContext } from "../command.js";
 import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
-import { logLineText, parseLogLine } from "./structured-log.js";
+import { loggedLine, logLineText, parseLogLine } from "./structured-log.js";
 import { terminalText } from "./terminal-text.js";
 
 type RedactedPlan = NonNullable<ReturnType<RemoteRuns["decodeRedactedPlan"]>>;
@@ -64,7 +64,7 @@ export class RunView {
       return;
     }
     // Our log has begun with its own.
-    if (line.fields.type !== "version") context.jsonLog?.line(line);
+    if (line.fields.type !== "version") context.jsonLog?.line(loggedLine(line, context, this.#runs));
     this.#write(logLineText(line, phase, context, this.#runs));
   }
 

@@ -20,6 +20,13 @@ export function parseLogLine(
   return { level: level === "error" || level === "warn" ? level : "info", message, fields };
 }
 
+/** A line for our own log. Under the names `terraform` and `tofu`, it has only the members that those tools print. */
+export function loggedLine(line: LogLine & { fields: JsonObject }, context: CommandContext, runs: RemoteRuns): LogLine {
+  const { landform_inputs: inputs, ...diagnostic } = runs.objectIn(line.fields.diagnostic);
+  if (inputs === undefined || context.dialect.command !== undefined) return line;
+  return { ...line, fields: { ...line.fields, diagnostic } };
+}
+
 /** These repeat other lines, or the plan that is shown after the log. */
 const hiddenTypes = [
   "version",
@@ -70,7 +77,7 @@ export function logLineText(
 /** The snippet stands in for the file, which may differ from the one on this machine. */
 function decodeDiagnostic(
   json: JsonObject,
-  { itemsIn, objectIn, textIn }: RemoteRuns,
+  { decodeInputs, itemsIn, objectIn, textIn }: RemoteRuns,
 ): { diagnostic: Diagnostic; sources: SourceLookup } {
   const [range, snippet] = [objectIn(json.range), objectIn(json.snippet)];
   const code = textIn(snippet.code);
@@ -78,10 +85,12 @@ function decodeDiagnostic(
     const position = (byte: unknown) => ({ line: Number(line) || 1, column: 1, byte: Number(byte) || 0 });
     return { filename: textIn(range.filename), start: position(start), end: position(end) };
   };
+  const inputs = decodeInputs(json.landform_inputs);
   const diagnostic: Diagnostic = {
     severity: json.severity === "warning" ? "warning" : "error",
     summary: textIn(json.summary),
     detail: textIn(json.detail),
+    ...(inputs && { inputs }),
     ...(textIn(json.address) !== "" && { address: textIn(json.address) }),
     ...(range.filename !== undefined && {
       subject: rangeOf(objectIn(range.start).line, snippet.highlight_start_offset, snippet.highlight_end_offset),

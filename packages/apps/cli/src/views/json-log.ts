@@ -1,5 +1,6 @@
+import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { versionLine, withoutSecretDifference } from "@landform/json-output";
+import { forJsonOf, versionLine, withoutSecretDifference } from "@landform/json-output";
 import { createJsonLog, type JsonLog } from "@landform/project";
 import { isReadOnlyMode, type ProcessEnvironment } from "@landform/system";
 
@@ -7,6 +8,10 @@ import { isReadOnlyMode, type ProcessEnvironment } from "@landform/system";
 export function openJsonLog(out: (text: string) => void, dialect: Dialect, env: ProcessEnvironment): JsonLog {
   const log = createJsonLog(out, dialect);
   log.line(versionLine(dialect));
-  if (!isReadOnlyMode(env)) return log;
-  return { ...log, diagnostic: (diagnostic, sources) => log.diagnostic(withoutSecretDifference(diagnostic), sources) };
+  return { ...log, diagnostic: (diagnostic, sources) => log.diagnostic(loggable(diagnostic, dialect, env), sources) };
+}
+
+/** What a JSON log may have of a diagnostic. */
+export function loggable(diagnostic: Diagnostic, dialect: Dialect, env: ProcessEnvironment): Diagnostic {
+  return forJsonOf(dialect, isReadOnlyMode(env) ? withoutSecretDifference(diagnostic) : diagnostic);
 }

@@ -26,7 +26,6 @@ import {
   testSummaryEnd,
   testSummaryLine,
   testSummaryStart,
-  withoutSecretDifference,
 } from "@landform/json-output";
 import type { JsonLog } from "@landform/project";
 import {
@@ -38,8 +37,8 @@ import {
   shownState,
 } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import { isReadOnlyMode } from "@landform/system";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
+import { loggable } from "./json-log.js";
 import { listOfObjects, objectsIn } from "./leftover-objects.js";
 import { both, showsText } from "./output-mode.js";
 import { secretRefusal } from "./refuse-secret.js";
@@ -227,8 +226,7 @@ function jsonView(
   const isStreamed = hasFeature(dialect, "streamedTestProgress");
   const done = isStreamed ? ("complete" as const) : undefined;
   const logDiagnostics = (place: TestPlace, diagnostics: TestRunResult["diagnostics"]) => {
-    const loggable = isReadOnlyMode(env) ? diagnostics.map(withoutSecretDifference) : diagnostics;
-    for (const diagnostic of loggable) log.line(testDiagnosticLine(place, diagnostic, sources));
+    for (const each of diagnostics) log.line(testDiagnosticLine(place, loggable(each, dialect, env), sources));
   };
   const logVerbose = (place: TestPlace, result: TestRunResult, shown: VerboseTests) => {
     const refusal = secretRefusal({ env }, () => secretInRun(result, shown));

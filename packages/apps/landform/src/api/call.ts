@@ -10,6 +10,7 @@ import {
   lostObjectsOf,
   messageOf,
   plain,
+  renameInputFiles,
   renderDiagnostic,
   type SourceLookup,
   type SourceRange,
@@ -224,9 +225,10 @@ function asPrinted(diagnostic: Diagnostic): Diagnostic {
 
 /** Name files as the command line does, and drop internal values, which may be sensitive. */
 function publicDiagnostic(diagnostic: Diagnostic, directory: string, sources: SourceLookup | undefined): Diagnostic {
-  const { subject, context, compared: _, functionCall, ...rest } = diagnostic;
+  const shownName = (file: string): string => (path.isAbsolute(file) ? path.relative(directory, file) : file);
+  const { subject, context, compared: _, functionCall, ...rest } = renameInputFiles(diagnostic, shownName);
   const relative = ({ filename, start, end }: SourceRange): SourceRange => ({
-    filename: path.isAbsolute(filename) ? path.relative(directory, filename) : filename,
+    filename: shownName(filename),
     start,
     end,
   });

@@ -8,19 +8,35 @@ import { askProvidersOnSave } from "./provider-checks.js";
 /** Changes that arrive together are checked once. */
 const delayMs = 20;
 
-/** Publish the diagnostics of the open files, and of the other files of their modules, after each change. */
-export function publishDiagnostics(connection: Connection, workspace: Workspace): void {
+/** What the last plan adds to the markers of files, which need not be open. */
+export interface PlanMarkers {
+  readonly files: readonly string[];
+  of(document: Document): readonly Marker[];
+}
+
+/**
+ * Publish the diagnostics of the open files, and of the other files of their modules, after each change. The result
+ * replaces the markers of the plan.
+ */
+export function publishDiagnostics(connection: Connection, workspace: Workspace): (markers: PlanMarkers) => void {
+  let planned: PlanMarkers = { files: [], of: () => [] };
   const published: Published = new Map();
   let timer: NodeJS.Timeout | undefined;
   askProvidersOnSave(workspace, (bug) => logBug(connection, bug));
-  workspace.onChange(() => {
+  const schedule = (): void => {
     clearTimeout(timer);
     const isOutdated = (): boolean => timer !== own || workspace.signal.aborted;
     const round = () =>
-      publishAll(connection, workspace, published, isOutdated).catch((bug) => logBug(connection, bug));
+      publishAll(connection, workspace, published, planned, isOutdated).catch((bug) => logBug(connection, bug));
     const own = setTimeout(round, delayMs);
     timer = own;
-  });
+  };
+  workspace.onChange(schedule);
+  return (markers) => {
+    const isIdle = planned.files.length === 0 && markers.files.length === 0;
+    planned = markers;
+    if (!isIdle) schedule();
+  };
 }
 
 /** What the editor shows, by path. */
@@ -31,6 +47,7 @@ async function publishAll(
   connection: Connection,
   workspace: Workspace,
   published: Published,
+  planned: PlanMarkers,
   isOutdated: () => boolean,
 ) {
   const shown = new Set<string>();
@@ -38,7 +55,7 @@ async function publishAll(
     const document = await workspace.document(path);
     if (document === undefined || isOutdated()) return;
     const { uri = document.uri, version } = workspace.open.get(path) ?? {};
-    const markers = problems.map((problem) => markerOf(problem, document));
+    const markers = [...problems.map((problem) => markerOf(problem, document)), ...planned.of(document)];
     const message = { uri, diagnostics: markers, ...(version !== undefined && { version }) };
     const text = JSON.stringify(message);
     shown.add(path);
@@ -54,6 +71,7 @@ async function publishAll(
     await publish(path, byFile.get(path) ?? []);
     for (const [other, own] of byFile) if (!workspace.open.has(other) && !shown.has(other)) await publish(other, own);
   }
+  for (const path of planned.files) if (!shown.has(path)) await publish(path, []);
   for (const [path, { uri }] of published) {
     if (shown.has(path) || isOutdated()) continue;
     published.delete(path);

@@ -13,6 +13,7 @@ import {
   type Range,
   ShowMessageNotification,
 } from "vscode-languageserver";
+import type { PlanMarkers } from "../diagnostics/diagnostics.js";
 import { logBug } from "../log-bug.js";
 import { withChosenFiles } from "../workspace/chosen-files.js";
 import type { Document } from "../workspace/document.js";
@@ -20,6 +21,7 @@ import { followed } from "../workspace/followed.js";
 import { environmentsOfFile } from "../workspace/owners.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type DriftedValue, driftActions, driftLenses } from "./drift-places.js";
+import { markersIn } from "./input-markers.js";
 import { planLenses } from "./plan-lenses.js";
 import { type ShownPlan, shownPlan } from "./shown-plan.js";
 
@@ -50,9 +52,11 @@ interface Running {
 export class EditorPlan {
   readonly #connection: Connection;
   readonly #workspace: Workspace;
+  readonly #mark: (markers: PlanMarkers) => void;
   #running: Running | undefined;
 
-  constructor(connection: Connection, workspace: Workspace) {
+  constructor(connection: Connection, workspace: Workspace, mark: (markers: PlanMarkers) => void) {
+    this.#mark = mark;
     this.#connection = connection;
     this.#workspace = workspace;
     workspace.onChange(() => {
@@ -183,6 +187,8 @@ export class EditorPlan {
   }
 
   #show({ environment: { directory }, announcesFailure }: Running, { state, text, detail }: PlanStatus): void {
+    const markers = this.#running?.shown?.markers ?? [];
+    this.#mark({ files: markers.map(({ file }) => file), of: (document) => markersIn(document, markers) });
     // The editor may be gone.
     const ignore = (): void => {};
     this.#connection.sendNotification("landform/plan", { state, directory, text, detail }).catch(ignore);

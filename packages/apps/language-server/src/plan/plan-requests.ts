@@ -9,6 +9,7 @@ import {
   LSPErrorCodes,
   ResponseError,
 } from "vscode-languageserver";
+import type { PlanMarkers } from "../diagnostics/diagnostics.js";
 import { type Document, pathOf } from "../workspace/document.js";
 import type { Workspace } from "../workspace/workspace.js";
 import type { DriftedValue } from "./drift-places.js";
@@ -19,9 +20,11 @@ import { planCommands } from "./plan-commands.js";
 export class PlanRequests {
   readonly #connection: Connection;
   readonly #workspace: Workspace;
+  readonly #mark: (markers: PlanMarkers) => void;
   #plan: Promise<EditorPlan> | undefined;
 
-  constructor(connection: Connection, workspace: Workspace) {
+  constructor(connection: Connection, workspace: Workspace, mark: (markers: PlanMarkers) => void) {
+    this.#mark = mark;
     this.#connection = connection;
     this.#workspace = workspace;
   }
@@ -64,7 +67,7 @@ export class PlanRequests {
       return refusal("A plan runs providers and programs with your credentials. Trust this folder first.");
     if (typeof uri !== "string") return refusal(`${planCommands.start} takes the URI of a file of the module to plan.`);
     this.#plan ??= import("./editor-plan.js").then(
-      ({ EditorPlan }) => new EditorPlan(this.#connection, this.#workspace),
+      ({ EditorPlan }) => new EditorPlan(this.#connection, this.#workspace, this.#mark),
     );
     const problem = await (await this.#plan).start(pathOf(uri), mode !== "quiet");
     return problem === undefined ? null : refusal(problem);

@@ -1,11 +1,19 @@
 import path from "node:path";
 import type { ModuleNode } from "@landform/config";
-import { addToGroup, type Diagnostic, hasErrors, plain, renderDiagnostic } from "@landform/diagnostics";
+import {
+  addToGroup,
+  type Diagnostic,
+  hasErrors,
+  plain,
+  renameInputFiles,
+  renderDiagnostic,
+} from "@landform/diagnostics";
 import { blockOutcomes, totalsOf, withoutIdleDrift } from "@landform/plan-view/watch";
 import { loadReviewViews } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
 import { type DriftPlace, driftPlaces } from "./drift-places.js";
+import { type InputMarker, inputMarkers } from "./input-markers.js";
 
 /** What the editor shows of one plan. */
 export interface ShownPlan {
@@ -18,6 +26,7 @@ export interface ShownPlan {
   /** Undefined if there is no plan. */
   readonly outcomeOf: ReturnType<typeof blockOutcomes> | undefined;
   readonly errors: readonly Diagnostic[];
+  readonly markers: readonly InputMarker[];
   readonly drift: readonly DriftPlace[];
 }
 
@@ -38,6 +47,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
       subject
         ? { ...error, subject: { filename: originalOf(subject.filename), start: subject.start, end: subject.end } }
         : error;
+    const originals = errors.map((error) => renameInputFiles(inOriginalFile(error), originalOf));
     const text = `Plan failed: ${errors[0]?.summary}`;
     return {
       state: "failed",
@@ -45,7 +55,8 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
       detail: texts.join("").trim(),
       prefixes,
       outcomeOf: undefined,
-      errors: errors.map(inOriginalFile),
+      errors: originals,
+      markers: await inputMarkers(originals),
       drift: [],
     };
   }
@@ -59,6 +70,7 @@ export async function shownPlan(planned: WatchedPlan): Promise<ShownPlan> {
     prefixes,
     outcomeOf: reviewed.details && blockOutcomes(reviewed.details),
     errors: [],
+    markers: [],
     drift: await driftPlaces(project, plan, originalOf),
   };
 }

@@ -101,12 +101,13 @@ function planParts({ notes, findings, sections, others }: Summary, isShared = fa
 
 /** An item of a list. `plans` is Markdown that says whose finding it is. */
 export function findingText(
-  { severity, summary, detail, keepsLines, addresses, location }: Summary["findings"][number],
+  { severity, summary, detail, keepsLines, inputs = [], addresses, location }: Summary["findings"][number],
   plans = "",
 ): string {
   const place = [listed(addresses, code), location && code(location)].filter((part) => part !== "").join(" at ");
   const items = keepsLines ? detail.split(/\n+(?=\S)/).map(sentenceWithCode) : [prose(detail)];
-  const lines = [place, ...items].filter((line) => line !== "").map((line) => `\n  - ${line}`);
+  const sources = inputs.flatMap((text) => text.split(/\n(?=\S)/)).map(sentenceWithCode);
+  const lines = [place, ...items, ...sources].filter((line) => line !== "").map((line) => `\n  - ${line}`);
   return `- **${severity === "error" ? "Error" : "Warning"}${plans && ` in ${plans}`}:** ${prose(summary)}${lines.join("")}`;
 }
 

@@ -5,6 +5,8 @@ export interface Finding {
   readonly detail: string;
   /** The indented lines of `detail` are lists and commands, which must not run together. */
   readonly keepsLines?: boolean;
+  /** Paragraphs that say where the value is written. Their indented lines are places. */
+  readonly inputs?: readonly string[];
   readonly address: string;
   readonly location: string;
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, escapeLine, escapeMessage, isLossReport } from "@landform/diagnostics";
+import { type Diagnostic, escapeLine, escapeMessage, inputLines, isLossReport } from "@landform/diagnostics";
 import type { Finding } from "./finding.js";
 import type { ReviewedPlan } from "./review.js";
 
@@ -8,7 +8,7 @@ export function findingsOf({ findings }: ReviewedPlan): readonly Finding[] {
 }
 
 function findingOf(diagnostic: Diagnostic): Finding {
-  const { severity, summary, detail, address = "", subject } = diagnostic;
+  const { severity, summary, detail, address = "", subject, inputs } = diagnostic;
   // The summary of a backend or a provider can have several paragraphs.
   const [first = "", ...rest] = summary.trim().split(/\n\s*\n/);
   return {
@@ -16,6 +16,7 @@ function findingOf(diagnostic: Diagnostic): Finding {
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
     ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects") && { keepsLines: true }),
+    ...(inputs && { inputs: [inputLines(inputs).map(escapeLine).join("\n")] }),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,
   };

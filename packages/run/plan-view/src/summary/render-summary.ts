@@ -134,6 +134,9 @@ function filled(phrases: readonly string[]): readonly string[] {
 function findingLines(finding: Summary["findings"][number], { style, width }: SummaryOptions): readonly string[] {
   const label = finding.severity === "error" ? style.red("Error:") : style.yellow("Warning:");
   const place = [listed(finding.addresses), finding.location].filter((part) => part !== "").join(" at ");
-  const body = [place, ...wrapParagraphs(finding.detail, width - 5).split("\n")].filter((line) => line !== "");
+  const inputs = (finding.inputs ?? []).flatMap((text) => text.split("\n"));
+  const body = [place, ...wrapParagraphs(finding.detail, width - 5).split("\n"), ...inputs].filter(
+    (line) => line !== "",
+  );
   return [`${label} ${style.bold(finding.summary)}`, ...body.map((line) => `    ${line}`)];
 }

@@ -45,10 +45,12 @@ export function summarize(plan: ReviewedPlan): Summary {
 }
 
 export function findingGroups(plan: ReviewedPlan): Summary["findings"] {
-  const alike = Map.groupBy(findingsOf(plan), (finding) => JSON.stringify({ ...finding, address: "" }));
-  return [...alike.values()].flatMap((group) =>
-    group.slice(0, 1).map((first) => ({ ...first, addresses: group.flatMap(({ address }) => address || []) })),
-  );
+  const alike = Map.groupBy(findingsOf(plan), ({ inputs: _, ...rest }) => JSON.stringify({ ...rest, address: "" }));
+  return [...alike.values()].flatMap((group) => {
+    const addresses = group.flatMap(({ address }) => address || []);
+    const inputs = [...new Set(group.flatMap((each) => each.inputs ?? []))];
+    return group.slice(0, 1).map((first) => ({ ...first, addresses, ...(inputs.length > 0 && { inputs }) }));
+  });
 }
 
 export function listedGroups(details: PlanDetails): readonly ChangeGroup[] {

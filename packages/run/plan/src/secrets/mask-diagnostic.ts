@@ -1,8 +1,11 @@
-import { type Diagnostic, isLossReport } from "@landform/diagnostics";
+import { type Diagnostic, type InputPlace, isLossReport, mapInputs, withoutKeys } from "@landform/diagnostics";
 import type { SecretMasker } from "./secret-masker.js";
 
 /** Mask the texts of a diagnostic. One without a secret is returned as it is. */
-export function maskDiagnostic(diagnostic: Diagnostic, { hasSecret, maskMessage }: SecretMasker): Diagnostic {
+export function maskDiagnostic(given: Diagnostic, { hasSecret, maskMessage }: SecretMasker): Diagnostic {
+  const masked = (place: InputPlace): InputPlace =>
+    hasSecret(place.path ?? "") || hasSecret(String(place.name ?? "")) ? withoutKeys(place) : place;
+  const diagnostic = mapInputs(given, masked, maskMessage);
   const { summary, detail, values, compared: _, ...rest } = diagnostic;
   const loss = isLossReport(diagnostic) ? diagnostic.extra : undefined;
   const texts = [summary, detail, ...(loss?.addresses ?? []), ...(values ?? []).map(({ statement }) => statement)];

@@ -4,7 +4,7 @@ import {
   formatAbsResourceInstance,
   type InstanceKey,
 } from "@landform/addrs";
-import type { Diagnostic, DiagnosticExtra } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticExtra, type InputPlace, mapInputs, withoutKeys } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import type { PlanDocument } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
@@ -57,8 +57,12 @@ function blockOf(address: AbsResourceInstance | AbsActionInstance): string {
 
 export function hideKeysInDiagnostic(diagnostic: Diagnostic, project: KeyedProject): Diagnostic {
   const { address, summary, detail, note, extra } = diagnostic;
+  const shownPlace = (place: InputPlace): InputPlace => {
+    const keys = `.${place.path ?? ""}[${JSON.stringify(place.name ?? 0)}]`;
+    return hideKeysIn(keys, project) === keys ? place : withoutKeys(place);
+  };
   return {
-    ...diagnostic,
+    ...mapInputs(diagnostic, shownPlace, (instance) => hideKeys(instance, project)),
     ...(address && { address: hideKeys(address, project) }),
     summary: hideKeys(summary, project),
     detail: hideKeys(detail, project),

@@ -1,5 +1,5 @@
 export { applySavedRun, type Bookmark, parseBookmark, readSavedRun } from "@landform/backends/remote-runs";
-export { itemsIn, objectIn, parseExactJson, textIn } from "@landform/json-output";
+export { decodeInputs, itemsIn, objectIn, parseExactJson, textIn } from "@landform/json-output";
 export { deleteExpiredCopies } from "../state/copies/machine-copies.js";
 export { decodeRedactedPlan, type RedactedPlan } from "./redacted-plan.js";
 export { decodeOutput, readRemoteOutputs } from "./remote-outputs.js";

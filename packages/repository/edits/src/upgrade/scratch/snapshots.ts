@@ -1,5 +1,11 @@
 import path from "node:path";
-import { type Diagnostic, DiagnosticList, type SourceLookup, type SourceRange } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  renameInputFiles,
+  type SourceLookup,
+  type SourceRange,
+} from "@landform/diagnostics";
 import type { UnsavedFiles } from "@landform/project/watch";
 import { withSlashes } from "@landform/system";
 import { type OpenFailure, type SnapshotOptions, UpgradeSnapshot } from "./snapshot.js";
@@ -56,7 +62,7 @@ export class Snapshots {
       if (this.#reported.has(key)) continue;
       this.#reported.add(key);
       this.diags.add({
-        ...rest,
+        ...renameInputFiles(rest, (file) => snapshot.shownName(file)),
         detail,
         ...(subject && { subject: shown(subject) }),
         ...(context && { context: shown(context) }),

@@ -16,7 +16,10 @@ export function notices(): Content {
   ];
 }
 
-export function findingView({ severity, summary, location, detail }: Finding, place?: Content): HTMLElement {
+export function findingView(
+  { severity, summary, location, detail, inputs = [] }: Finding,
+  place?: Content,
+): HTMLElement {
   return html(
     "div",
     { class: `finding ${severity}` },
@@ -25,6 +28,7 @@ export function findingView({ severity, summary, location, detail }: Finding, pl
     place,
     location && html("code", { class: "location" }, location),
     detail && html("p", {}, detail),
+    ...inputs.map((text) => html("p", {}, text)),
   );
 }
 
