@@ -1,18 +1,13 @@
 import { type Connection, DiagnosticSeverity, DiagnosticTag, type Diagnostic as Marker } from "vscode-languageserver";
 import { logBug } from "../log-bug.js";
 import type { Document } from "../workspace/document.js";
+import type { PlanMarkers } from "../workspace/plan-markers.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { checkDocument, type Problem } from "./check-document.js";
 import { askProvidersOnSave } from "./provider-checks.js";
 
 /** Changes that arrive together are checked once. */
 const delayMs = 20;
-
-/** What the last plan adds to the markers of files, which need not be open. */
-export interface PlanMarkers {
-  readonly files: readonly string[];
-  of(document: Document): readonly Marker[];
-}
 
 /**
  * Publish the diagnostics of the open files, and of the other files of their modules, after each change. The result

@@ -13,12 +13,12 @@ import {
   type Range,
   ShowMessageNotification,
 } from "vscode-languageserver";
-import type { PlanMarkers } from "../diagnostics/diagnostics.js";
 import { logBug } from "../log-bug.js";
 import { withChosenFiles } from "../workspace/chosen-files.js";
 import type { Document } from "../workspace/document.js";
 import { followed } from "../workspace/followed.js";
 import { environmentsOfFile } from "../workspace/owners.js";
+import type { PlanMarkers } from "../workspace/plan-markers.js";
 import type { Workspace } from "../workspace/workspace.js";
 import { type DriftedValue, driftActions, driftLenses } from "./drift-places.js";
 import { markersIn } from "./input-markers.js";

@@ -9,8 +9,8 @@ import {
   LSPErrorCodes,
   ResponseError,
 } from "vscode-languageserver";
-import type { PlanMarkers } from "../diagnostics/diagnostics.js";
 import { type Document, pathOf } from "../workspace/document.js";
+import type { PlanMarkers } from "../workspace/plan-markers.js";
 import type { Workspace } from "../workspace/workspace.js";
 import type { DriftedValue } from "./drift-places.js";
 import type { EditorPlan } from "./editor-plan.js";
