@@ -30,13 +30,15 @@ export function withoutRepeatedWarnings(diagnostics: readonly Diagnostic[]): rea
   });
 }
 
-function addIfNew(
-  seen: Set<string>,
-  { severity, summary, detail, note, address, subject, extra }: Diagnostic,
-): boolean {
+/** Equal for the diagnostics of which only the first is shown. */
+export function repeatKeyOf({ severity, summary, detail, note, address, subject, extra }: Diagnostic): string {
   const place = subject === undefined ? [] : [subject.filename, subject.start.byte, subject.end.byte];
   const object = extra?.kind === "check" ? extra.address : address;
-  const key = JSON.stringify([severity, summary, detail, note, object, place]);
+  return JSON.stringify([severity, summary, detail, note, object, place]);
+}
+
+function addIfNew(seen: Set<string>, diagnostic: Diagnostic): boolean {
+  const key = repeatKeyOf(diagnostic);
   const isNew = !seen.has(key);
   seen.add(key);
   return isNew;

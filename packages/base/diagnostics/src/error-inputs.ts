@@ -46,7 +46,7 @@ export function inputLines({ groups, moreInstances = 0 }: ErrorInputs): readonly
 }
 
 function instanceCount({ instances, moreInstances = 0 }: InputGroup): number {
-  return instances.length + moreInstances;
+  return Math.max(instances.length, 1) + moreInstances;
 }
 
 function groupLines(group: InputGroup): readonly string[] {

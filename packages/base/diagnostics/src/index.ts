@@ -2,6 +2,7 @@ export { abridge, abridgeLine } from "./abridge.js";
 export {
   type ConsolidatedDiagnostic,
   consolidate,
+  repeatKeyOf,
   sortDiagnostics,
   withoutRepeatedWarnings,
   withoutRepeats,

@@ -31,7 +31,7 @@ export { conversionMessage } from "./evaluate/conversion-message.js";
 export { describeValue } from "./evaluate/describe-value.js";
 export { evaluate } from "./evaluate/evaluate.js";
 export { type ExpressionClosure, expressionClosureOf, expressionClosureType } from "./evaluate/expression-closure.js";
-export { expressionError } from "./evaluate/expression-error.js";
+export { expressionError, type FailedExpression, failure } from "./evaluate/expression-error.js";
 export { expressionValues } from "./evaluate/expression-values.js";
 export { confidentialTexts } from "./evaluate/hide-quoted-secrets.js";
 export { recorderOf, unrecorded } from "./evaluate/recorder.js";
@@ -46,7 +46,7 @@ export type {
   Scope,
   ScopeReference,
 } from "./evaluate/scope.js";
-export { dialectOf } from "./evaluate/scope-lookup.js";
+export { dialectOf, scopesFrom } from "./evaluate/scope-lookup.js";
 export { attributeStep, indexStep, isStepProblem, type StepProblem } from "./evaluate/take-step.js";
 export { formatConfig, formatSource } from "./format/format.js";
 export { formatSteps, formatTraversal } from "./format/format-traversal.js";

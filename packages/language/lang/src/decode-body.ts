@@ -85,6 +85,6 @@ function decodeAttribute(
     subject: expression.range,
     context: rangeBetween(attribute.nameRange, expression.range),
   };
-  diags.add(expressionError(problem, expression, scope));
+  diags.add(expressionError(problem, expression, scope, type));
   return unknownValue(withoutOptionalAttributes(type));
 }

@@ -228,7 +228,7 @@ function keyAt(loop: Loop, elements: Elements, index: number): Value {
 
 function elementScope(loop: Loop, key: Value, value: Value): Scope {
   const { keyName, valueName } = loop.expression;
-  const element = { keyName, key, valueName, value };
+  const element = { keyName, key, valueName, value, loop: loop.expression };
   return loop.scope === undefined ? { element } : { element, parent: loop.scope };
 }
 

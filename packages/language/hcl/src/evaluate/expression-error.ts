@@ -1,3 +1,4 @@
+import type { Type } from "@landform/cty";
 import type {
   Diagnostic,
   DiagnosticExtra,
@@ -22,6 +23,20 @@ export interface ExpressionProblem {
   readonly compared?: NonNullable<Diagnostic["compared"]>;
 }
 
+/** The key under which an error keeps what failed, for a later trace. It is a symbol, so that no serializer sees it. */
+export const failure: unique symbol = Symbol("failure");
+
+export interface FailedExpression {
+  readonly expression: Expression;
+  readonly scope: Scope | undefined;
+  /** The type to which its value could not be converted. */
+  readonly wanted?: Type | undefined;
+}
+
+export interface ExpressionError extends Diagnostic {
+  readonly [failure]?: FailedExpression;
+}
+
 /**
  * A problem with the value of `expression`, which tells the values it depends on. They are looked up when they are first read:
  * most errors inside `try`, `can` and conditionals are never shown.
@@ -30,11 +45,13 @@ export function expressionError(
   problem: ExpressionProblem,
   expression: Expression,
   scope: Scope | undefined,
-): Diagnostic {
+  wanted?: Type,
+): ExpressionError {
   let values: readonly ExpressionValue[] | undefined;
   return {
     severity: "error",
     ...problem,
+    [failure]: { expression, scope, wanted },
     get values() {
       values ??= expressionValues(expression, scope, problem.extra);
       return values;

@@ -1,6 +1,7 @@
 import type { CtyFunction, Value } from "@landform/cty";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Language } from "@landform/dialect";
+import type { ForExpression } from "../syntax/expression.js";
 import type { Traversal, TraversalStep } from "../syntax/traversal.js";
 
 /**
@@ -39,6 +40,7 @@ export type PartKind =
 
 /** A single variable binding, which is cheaper than a map in long loops. */
 interface NamedElement {
+  readonly loop?: ForExpression;
   readonly keyName: string | undefined;
   readonly key: Value;
   readonly valueName: string;

@@ -4,6 +4,7 @@ import { hasFeature, shellWord } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { convertArgument, evaluateValue } from "./evaluate-value.js";
+import { blaming } from "./failure.js";
 import type { Repetition } from "./repetition.js";
 import type { RepetitionContext } from "./repetition-context.js";
 
@@ -18,8 +19,9 @@ export function evaluateCount(
   const marked = evaluateValue(expression, context.scope, diags);
   if (marked === undefined) return undefined;
   const { value, marks } = withoutMarks(marked);
+  const blamed = blaming({ expression, scope: context.scope }, diags);
   const refuse = (detail: string): undefined => {
-    diags.add(errorAt(expression.range, "Invalid count argument", detail));
+    blamed.add(errorAt(expression.range, "Invalid count argument", detail));
     return undefined;
   };
   if (marks.has("ephemeral") && !hasFeature(context.dialect, "ephemeralCount"))
@@ -30,10 +32,10 @@ export function evaluateCount(
   if (value.kind === "unknown") {
     if (context.allowUnknown === true) return { kind: "unknown", by: "count" };
     const problem = errorAt(expression.range, "Invalid count argument", unknownCount(context));
-    diags.add({ ...problem, extra: { kind: "expression", causedByUnknown: true } });
+    blamed.add({ ...problem, extra: { kind: "expression", causedByUnknown: true } });
     return undefined;
   }
-  const converted = convertArgument(value, number, expression, diags);
+  const converted = convertArgument(value, number, expression, blamed);
   if (converted === undefined) return undefined;
   const given = asNumber(converted);
   if (compareNumbers(given, maxCount) > 0) return refuse(unsuitable(`it must be at most ${maxCount}`));

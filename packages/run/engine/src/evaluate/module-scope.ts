@@ -15,6 +15,9 @@ import { type NameContext, resolveName } from "./resolve-name.js";
 export interface ModuleScope extends Scope {
   /** There while validating. */
   readonly checks?: ChecksFirst;
+  /** For the trace of an error. A scope without one of these has that of its parent. */
+  readonly site?: { readonly module: LiveModule; readonly scopes: Scopes };
+  readonly data?: InstanceData;
 }
 
 /** Makes the scopes in which a walk evaluates expressions. One for each walk. */
@@ -64,20 +67,25 @@ export function createScopes(
     const known = moduleScopes.get(module);
     if (known !== undefined) return known;
     const functions = providerFunctions.tableFor(module.node);
+    // The site is beside the functions, because those are all that the scopes of `checksFirst` keep.
+    const site = { module, scopes };
+    const parent: ModuleScope =
+      functions === undefined ? { ...functionScope, site } : { functions, site, parent: functionScope };
     const scope: Scope = {
       resolve: (reference, diags) => resolveName(context, module, reference, diags),
-      parent: functions === undefined ? functionScope : { functions, parent: functionScope },
+      parent,
     };
     const checked = completed(scope, module, nowhereSpecial);
     moduleScopes.set(module, checked);
     return checked;
   };
-  return {
+  const scopes: Scopes = {
     in(module, data = noInstanceData, place = nowhereSpecial) {
       const parent = scopeOf(module);
       if (data === noInstanceData && place === nowhereSpecial) return parent;
       const { self, caller } = place;
-      const scope: Scope = {
+      const scope: ModuleScope = {
+        data,
         resolve: (reference, diags) =>
           caller !== undefined && reference.root === "caller"
             ? { value: caller, stepsTaken: 0 }
@@ -87,4 +95,5 @@ export function createScopes(
       return completed(scope, module, place);
     },
   };
+  return scopes;
 }

@@ -83,7 +83,7 @@ function iterationOf(loop: Loop, outer: Evaluation, element?: Element, isInSet =
   return iteration;
 }
 
-function elementsAt(collection: Value, step: SelectorStep): readonly Element[] {
+export function elementsAt(collection: Value, step: SelectorStep): readonly Element[] {
   const all = listElements(collection);
   if (step === anyKey) return all;
   if (typeof step !== "object") return elementsByKey(collection).get(String(step)) ?? [];

@@ -81,6 +81,7 @@ function originsOf(use: Use, place: ExpressionContext, trace: Trace): readonly O
   const isChoice = trace.isChoice !== false && (use.isChoice ?? trace.isChoice);
   const isFallback = (trace.isFallback || use.isFallback) && replacesValue(trace.compared);
   const isOverride = trace.isOverride || use.isOverride;
+  if ("written" in use) return [];
   if ("read" in use)
     return fileOrigins({ ...use, isChoice, isFallback, isOverride, ...(isUncertain && { doubt: "subject" }) }, trace);
   const found = subjectOrigins(use, place, { ...trace, isChoice, isFallback, isOverride, isUncertain });

@@ -27,8 +27,9 @@ import {
 import { guards, testsForFile } from "./chosen-arguments.js";
 import { type Evaluation, guessed } from "./evaluation.js";
 import { type Evaluations, iterate, outcomeOf, sizeOf, split, truthOf } from "./evaluations.js";
+import { exactUses } from "./exact-uses.js";
 import { elementGiving, elementsIn, givingKey, loopOf, relevantIterations, stepIn } from "./relevant-iterations.js";
-import { after, choosing, isPartial, type Use, uncertainIf, useOf, withPrecedence } from "./use.js";
+import { after, choosing, isPartial, itsKey, type Use, uncertainIf, useOf, withPrecedence } from "./use.js";
 import { forEachOf, staticKey, type UseContext } from "./use-context.js";
 import { usesInCall } from "./uses-in-calls.js";
 
@@ -44,7 +45,7 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
   const isShared = other === undefined && context.bindings.size === 0 && expression.kind !== "traversal";
   if (!isShared) return findUses(expression, selector, context);
   const known = knownUses(expression)(scope);
-  const question = `${context.repeats} ${selectorId(selector)}`;
+  const question = `${context.repeats} ${context.exact} ${selectorId(selector)}`;
   const uses = known.get(question) ?? findUses(expression, selector, context);
   known.set(question, uses);
   return uses;
@@ -53,6 +54,10 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
 const knownUses = memoize((_: Expression) => memoize((_: Evaluation) => new Map<string, readonly Use[]>()));
 
 function findUses(expression: Expression, selector: Selector, context: UseContext): readonly Use[] {
+  return (context.exact && exactUses(expression, selector, context)) ?? usesInside(expression, selector, context);
+}
+
+function usesInside(expression: Expression, selector: Selector, context: UseContext): readonly Use[] {
   switch (expression.kind) {
     case "traversal":
       return usesInTraversal(expression, selector, context);
@@ -98,6 +103,10 @@ export function usesInAll(
   return all.flatMap((expression) => (expression === undefined ? [] : usesIn(expression, selector, context)));
 }
 
+function choicesIn(expression: Expression, context: UseContext): readonly Use[] {
+  return context.exact ? [] : choosing(usesIn(expression, [], context));
+}
+
 function usesInConditional(
   { condition, whenTrue, whenFalse }: ConditionalExpression,
   selector: Selector,
@@ -109,7 +118,7 @@ function usesInConditional(
   const prefersTrue = guards(condition, whenTrue) || testsForFile(condition);
   const prefersFalse = guards(condition, whenFalse);
   return [
-    ...withPrecedence({ isOverride: prefersTrue !== prefersFalse }, choosing(usesIn(condition, [], context))),
+    ...withPrecedence({ isOverride: prefersTrue !== prefersFalse }, choicesIn(condition, context)),
     ...inBranch(whenTrue, ifTrue, prefersFalse && !prefersTrue),
     ...inBranch(whenFalse, ifFalse, prefersTrue && !prefersFalse),
   ];
@@ -166,7 +175,7 @@ function usesInJson(expression: JsonExpression, selector: Selector, context: Use
 }
 
 /** Parsed once, since what is known about an expression goes by its identity. */
-const partsOfJson = memoize((expression: JsonExpression) => {
+export const partsOfJson = memoize((expression: JsonExpression) => {
   const { json, range } = expression;
   return {
     template: json.kind === "string" ? parseTemplate(json.value, range.filename, range.start).value : undefined,
@@ -205,7 +214,7 @@ export function usesInIndex(
   const elements = keysIn(collection, key, context).flatMap(([step, inner]) =>
     usesIn(collection, [step, ...selector], inner),
   );
-  return [...elements, ...choosing(usesIn(key, [], context))];
+  return [...elements, ...choicesIn(key, context)];
 }
 
 /** Each key that a loop looks up, with the evaluations in which it does. One wildcard if that may be every key. */
@@ -238,6 +247,10 @@ function usesInItem(
   if (name !== anyKey)
     return matches(step, name) ? uncertainIf(typeof step === "object", usesIn(value, rest, context)) : [];
   const evaluations = givingKey(key.expression, context.evaluations, step);
+  if (context.exact)
+    return rest[0] === itsKey
+      ? usesIn(key.expression, [], { ...context, evaluations })
+      : usesIn(value, rest, { ...context, evaluations });
   return [...usesIn(key.expression, [], context), ...usesIn(value, rest, { ...context, evaluations })];
 }
 
@@ -253,7 +266,7 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   // Following each part only once keeps nested `for` expressions from taking exponential time.
   const followed = new Map<string, Selector>();
   const follow = (selector: Selector, context: UseContext) => {
-    if (followed.has(selectorId(selector))) return [];
+    if (!outer.exact && followed.has(selectorId(selector))) return [];
     followed.set(selectorId(selector), selector);
     return usesIn(collection, selector, context);
   };
@@ -266,8 +279,17 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
     return uncertainIf(isWider, follow([element, ...selector], narrow ?? outer));
   };
   const bindings = new Map(outer.bindings).set(valueName, { step: anyKey, uses });
-  if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: () => [] });
+  const keyUses = (_: Selector, evaluations: Evaluations) => (outer.exact ? uses([itsKey], evaluations) : []);
+  if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: keyUses });
   const relevant = relevantIterations(expression, step, iterations, element !== anyKey);
+  if (outer.exact) {
+    // Without an iteration, the collection is empty or lacks the element.
+    if (iterations.length === 0) return usesIn(collection, step === anyKey ? [] : [element], outer);
+    if (relevant.value.length === 0) return uncertainIf(true, usesIn(collection, [], outer));
+    const inner = { ...outer, bindings, evaluations: relevant.value };
+    if (rest[0] === itsKey) return usesInAll([key], [], inner);
+    return uncertainIf(grouping, usesIn(value, grouping ? [] : rest, inner));
+  }
   const inValue = usesIn(value, grouping ? [] : rest, { ...outer, bindings, evaluations: relevant.value });
   // An element that is asked for by its key has had that key before, and has passed the condition.
   const found = [

@@ -9,6 +9,11 @@ export interface UseContext {
   readonly bindings: ReadonlyMap<string, Binding>;
   /** How many times this expression may be traced, since those around it follow elements one by one. */
   readonly repeats?: number;
+  /**
+   * Follow only what gave the value, and nothing that chose it or could have given it. In the user's `own` code, values
+   * that are written out are uses too.
+   */
+  readonly exact?: "own" | "foreign";
 }
 
 /** Beyond this, elements are followed together, so that nested expressions cannot take exponential time. */

@@ -1,11 +1,19 @@
 import type { Reference } from "@landform/addrs";
-import type { TraversalStep } from "@landform/hcl";
+import type { Expression, TraversalStep } from "@landform/hcl";
 import { anyKey, type Selector, selectorOf } from "../evaluate/selector.js";
 import { pathOf } from "../walk/relevance/relevant-attributes.js";
 import type { FileRead } from "./data-files/file-reads.js";
 
-/** A reference or a file, and the part of it that is used. */
-export type Use = ReferenceUse | FileUse;
+/** A reference, a file or a written value, and the part of it that is used. */
+export type Use = ReferenceUse | FileUse | WrittenUse;
+
+/** Only an exact trace has these. */
+export interface WrittenUse extends UsedPart {
+  readonly written: Expression;
+}
+
+/** As the last step of a selector in an exact trace: the key of the element, not its value. */
+export const itsKey = "\0key";
 
 export interface ReferenceUse extends UsedPart {
   readonly reference: Reference;

@@ -60,7 +60,7 @@ export function usesInBlocks(body: Body, names: Names, context: UseContext, want
   };
 }
 
-function typeOf({ type, labels }: Block): string {
+export function typeOf({ type, labels }: Block): string {
   return type === "dynamic" ? (labels[0] ?? "") : type;
 }
 
@@ -69,12 +69,20 @@ const dynamicSchema = {
   blocks: [{ type: "content", labels: [] }],
 };
 
-function usesInDynamic(block: Block, names: Names, outer: UseContext, wanted: "all" | "some"): NestedUses {
+/** The parts of a `dynamic` block. Undefined for any other block, and if one is missing. */
+export function dynamicOf(block: Block): { collection: Expression; iterator: string; content: Body } | undefined {
+  if (block.type !== "dynamic") return undefined;
   const { attributes, blocks } = partialContentOf(block.body, dynamicSchema, new DiagnosticList()).content;
   const [collection, renamed] = ["for_each", "iterator"].map((name) => attributes.get(name)?.expression);
-  const [content] = blocks;
+  const content = blocks[0]?.body;
   const iterator = renamed === undefined ? block.labels[0] : traversalOf(renamed)?.root;
-  if (collection === undefined || content === undefined || iterator === undefined) return { arguments: [], uses: [] };
+  return collection && content && iterator !== undefined ? { collection, iterator, content } : undefined;
+}
+
+function usesInDynamic(block: Block, names: Names, outer: UseContext, wanted: "all" | "some"): NestedUses {
+  const dynamic = dynamicOf(block);
+  if (dynamic === undefined) return { arguments: [], uses: [] };
+  const { collection, iterator, content } = dynamic;
   const evaluations = iterate(outer.evaluations, {
     collection,
     bind: ([key, value] = [dynamicUnknown, dynamicUnknown]) => new Map([[iterator, objectValue({ key, value })]]),
@@ -84,7 +92,7 @@ function usesInDynamic(block: Block, names: Names, outer: UseContext, wanted: "a
       ? []
       : uncertainIf(elementsIn(at, evaluations) !== undefined, usesIn(collection, [anyKey, ...rest], outer));
   const bindings = new Map(outer.bindings).set(iterator, { step: anyKey, uses });
-  const inside = usesInBlocks(content.body, names, { evaluations, bindings }, wanted);
+  const inside = usesInBlocks(content, names, { evaluations, bindings }, wanted);
   const mayBeSeveral = outer.evaluations.some((scope) => (sizeOf(outcomeOf(collection, scope)) ?? 2) > 1);
   return {
     ...inside,

@@ -112,8 +112,12 @@ function usesInArguments(call: FunctionCallExpression, selector: Selector, conte
   const isShape = (part: Selector) => part.at(-1) === existence && selector.at(-1) !== existence;
   const isWider = (part: Selector) =>
     part[0] === anyKey && !isShape(part) && (selector[0] !== anyKey || name === "slice");
+  // An argument that is used as a whole only says where the elements go.
+  const counts = (part: Selector) => !context.exact || part.length > 0;
   return args.flatMap((argument, at) =>
-    (parts[at] ?? []).flatMap((part) => uncertainIf(isWider(part), usesIn(argument, part, inner ?? context))),
+    (parts[at] ?? [])
+      .filter(counts)
+      .flatMap((part) => uncertainIf(isWider(part), usesIn(argument, part, inner ?? context))),
   );
 }
 

@@ -53,6 +53,7 @@ import {
 import { applyDrained, Drain } from "./drain.js";
 import { UncheckedImports } from "./unchecked-imports.js";
 import { UnverifiedResults } from "./unverified-results.js";
+import { withTracedErrors } from "./with-traced-errors.js";
 
 /** Apply a plan. The returned state records every completed change, even when there are errors. */
 export function apply(context: OperationContext, request: ApplyRequest): Promise<ApplyResult> {
@@ -66,7 +67,9 @@ export function apply(context: OperationContext, request: ApplyRequest): Promise
     const working = new WorkingState(start);
     restoreUnstorableOutputs(working, request.plan);
     await applyTo(working, { context, request, providers, start, rollouts }, diags);
-    return { state: working.snapshot(), diagnostics: diags.items };
+    const { variableSources } = request.plan;
+    const given = { variables: variablesOf(request.plan, request.variables), variableSources };
+    return withTracedErrors({ state: working.snapshot(), diagnostics: diags.items }, context, given);
   });
 }
 

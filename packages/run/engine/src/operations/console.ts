@@ -10,6 +10,7 @@ import { consoleVertex } from "../walk/console-vertex.js";
 import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { recordValue, walk } from "../walk/walk.js";
+import { withTracedErrors } from "./with-traced-errors.js";
 
 /**
  * Call `use` with a scope for the root module, in which named values are evaluated and resources come from the state.
@@ -43,6 +44,6 @@ export function evaluationScope<T>(
         diags,
       );
     }
-    return use({ value: inspectionOf(run), diagnostics: diags.items });
+    return use(await withTracedErrors({ value: inspectionOf(run), diagnostics: diags.items }, context, run));
   });
 }

@@ -17,6 +17,7 @@ import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.j
 import type { PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
 import { walk } from "../walk/walk.js";
+import { withTracedErrors } from "./with-traced-errors.js";
 
 export interface ImportRequest {
   readonly state: State;
@@ -81,7 +82,8 @@ export function importObject(
     );
     diags.addAll(await run.openObjects.close());
     if (context.signal?.aborted === true) diags.add(executionHalted);
-    return { state: diags.hasErrors ? state : run.results.refreshed.snapshot(), diagnostics: diags.items };
+    const result = { state: diags.hasErrors ? state : run.results.refreshed.snapshot(), diagnostics: diags.items };
+    return withTracedErrors(result, context, run);
   });
 }
 

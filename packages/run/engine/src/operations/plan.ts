@@ -64,17 +64,19 @@ import { walk } from "../walk/walk.js";
 import { checkApplyOrder } from "./check-apply-order.js";
 import { addedMembers, addWaves, amendRefresh, amendResults, guardPlan, nameUnconfirmed } from "./plan-additions.js";
 import { validateConfig } from "./validate.js";
+import { withTracedErrors } from "./with-traced-errors.js";
 
 /**
  * Compute the changes that make the infrastructure match the configuration. With errors, the result may hold a partial
  * plan, which can be shown but not applied.
  */
-export function plan(
+export async function plan(
   context: OperationContext,
   request: PlanRequest,
   moveTrial?: MoveTrial,
 ): Promise<WithDiagnostics<Plan | undefined>> {
-  return planRound((providersWait) => planOnce(context, request, { moveTrial, providersWait }));
+  const result = await planRound((providersWait) => planOnce(context, request, { moveTrial, providersWait }));
+  return moveTrial === undefined ? withTracedErrors(result, context, request) : result;
 }
 
 function planOnce(

@@ -18,6 +18,7 @@ import { validateUndeclaredImports } from "../walk/imports/validate-imports.js";
 import { unmatchedRules } from "../walk/plan/unmatched-rules.js";
 import { validateVertex } from "../walk/validate/validate-vertex.js";
 import { recordValue, walk } from "../walk/walk.js";
+import { withTracedErrors } from "./with-traced-errors.js";
 
 /** Report the problems of a configuration that do not depend on variable values or on the state. */
 export function validate(context: OperationContext): Promise<{ readonly diagnostics: readonly Diagnostic[] }> {
@@ -31,7 +32,7 @@ export function validate(context: OperationContext): Promise<{ readonly diagnost
       diags.addAll(checkRuleAttributes(rules, config, schemas));
       diags.addAll(unmatchedRules(rules, { config, states: [] }, true));
     }
-    return { diagnostics: diags.items };
+    return withTracedErrors({ diagnostics: diags.items }, context);
   });
 }
 

@@ -1,17 +1,20 @@
 import { formatAbsProviderInstance } from "@landform/addrs";
-import type { Path, Value } from "@landform/cty";
-import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import { type Body, confidentialTexts } from "@landform/hcl";
+import type { Path, Type, Value } from "@landform/cty";
+import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { type Body, confidentialTexts, failure, type Scope } from "@landform/hcl";
 import { createSecretMasker, isPlainWord, objectSecrets } from "@landform/plan";
 import { isLostAnswer, type ProviderDiagnostic } from "@landform/provider-protocol";
+import type { TraceableError } from "../evaluate/failure.js";
 import { rangeAtPath } from "../evaluate/range-at-path.js";
-import type { ResourceInstance } from "./resource-block.js";
+import type { ConfiguredInstance, ResourceInstance } from "./resource-block.js";
 
 /** What a provider's answer is about. */
 export interface ProviderDiagnosticContext {
   /** The block that the provider was given, for pointing into it. */
   readonly body?: Body | undefined;
   readonly address?: string;
+  /** The scope in which `body` was evaluated, and the type of the result. */
+  readonly evaluated?: { readonly scope: Scope; readonly type: Type } | undefined;
   /** Added to errors, which would otherwise name no object. */
   readonly note?: string;
   /** What the provider was given, with marks. Its messages may quote the secrets in them. */
@@ -23,12 +26,13 @@ export interface ProviderDiagnosticContext {
 /** `context` for a request about an instance, with its configuration, if there is one, and these versions of its object. */
 export function withSent(
   context: Omit<ProviderDiagnosticContext, "sent" | "secrets">,
-  { block, address }: ResourceInstance,
+  { block, address, scope }: ResourceInstance & Partial<ConfiguredInstance>,
   config: Value | undefined,
   ...objects: readonly Value[]
 ): ProviderDiagnosticContext {
   const secrets = () => objects.flatMap((value) => objectSecrets(value, { address, schema: block.schema.block }));
-  return { sent: config === undefined ? [] : [config], secrets, ...context };
+  const evaluated = scope && config && { scope, type: block.type };
+  return { sent: config === undefined ? [] : [config], secrets, evaluated, ...context };
 }
 
 /** An instance as what an answer is about. The reference does not name one without a block, so only a note does. */
@@ -85,8 +89,8 @@ export function messageMasker({ sent = [], secrets, address }: ProviderDiagnosti
 function located(
   { path, isPlaceless, ...diagnostic }: ProviderDiagnostic,
   context: ProviderDiagnosticContext,
-): Diagnostic {
-  const { address } = context;
+): TraceableError {
+  const { address, body, evaluated } = context;
   // A provider that is gone fails for every object alike, which is one error.
   const isUnnamed = isPlaceless === true && address !== undefined && !isLostAnswer(diagnostic);
   const note = context.note ?? (isUnnamed ? objectNote(address) : undefined);
@@ -95,9 +99,10 @@ function located(
     ...diagnostic,
   };
   if (isPlaceless === true) return noted;
-  const subject = diagnostic.subject ?? rangeOf(path, context.body);
+  const subject = diagnostic.subject ?? rangeOf(path, body);
   return {
     ...noted,
+    ...(evaluated && body && path?.length && { [failure]: { ...evaluated, body, path } }),
     ...(subject === undefined ? {} : { subject }),
     ...(address === undefined ? {} : { address }),
   };

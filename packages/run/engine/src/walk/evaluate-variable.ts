@@ -14,6 +14,7 @@ import { unrecorded } from "@landform/hcl";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
+import { blaming } from "../evaluate/failure.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import type { VariableVertex } from "../graph/vertex.js";
 import { checkValidations } from "../resource/checks/variable-validation.js";
@@ -75,7 +76,8 @@ function evaluateIn(module: LiveModule, vertex: VariableVertex, conversions: Con
   const given = module.parent === undefined ? run.variables.get(config.name) : argument(vertex, module, run, diags);
   if (diags.hasErrors) return { diagnostics: diags.items, effects: [] };
   const address = addressIn(formatModuleInstance(module.address), config.name);
-  const prepared = conversions.get(given?.value) ?? prepareInputValue(config, given, { address, dialect }, diags);
+  const blamed = given ? blaming({ variable: config, given: given.value, scope: run.scopes.in(module) }, diags) : diags;
+  const prepared = conversions.get(given?.value) ?? prepareInputValue(config, given, { address, dialect }, blamed);
   if (!diags.hasErrors) conversions.set(given?.value, prepared);
   const secrets = module.parent === undefined ? run.context.otherStates?.secrets() : undefined;
   const received = secrets?.variables.has(config.name)
