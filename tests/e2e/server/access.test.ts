@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { apiRoutes, protocolRoutes, signedRoutes } from "../../../packages/apps/server/src/api/index.js";
 import { workerRoutes } from "../../../packages/apps/server/src/api/worker-routes.js";
 import { Keyring } from "../../../packages/apps/server/src/security/keyring.js";
@@ -11,6 +11,7 @@ import { issueTicket } from "../../../packages/apps/server/src/security/tickets.
 import { rows } from "../../../packages/apps/server/src/testdata/access-table.js";
 import { sentenceFor } from "../../../packages/apps/server/src/web/audit/describe-event.js";
 import { pages } from "../../../packages/apps/server/src/web/index.js";
+import { serve } from "../../support/forges/stand-in.js";
 import { archiveOf, asOwnUser, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 
@@ -115,6 +116,11 @@ it("the audit log has words for every route that changes something", () => {
 
 describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () => {
   const server = useRunServer(asOwnUser);
+  let forge: Awaited<ReturnType<typeof serve>>;
+  beforeAll(async () => {
+    forge = await serve(() => [404, {}]);
+  });
+  afterAll(() => forge.close());
   let keys: Keyring;
   let workspace: { id: string; name: string };
   let ids: Record<string, string>;
@@ -231,7 +237,7 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     connection: () =>
       create("/organizations/default/oauth-clients", {
         "service-provider": "gitea",
-        "http-url": server.url,
+        "http-url": forge.origin,
         "oauth-token-string": "unused",
       }),
     module: async (_, { route }) => {

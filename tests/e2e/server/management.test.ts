@@ -6,6 +6,7 @@ import { createServer as createTlsServer } from "node:https";
 import { json } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createCertificate } from "../../../packages/apps/server/src/dev/certificate.js";
+import { serve } from "../../support/forges/stand-in.js";
 import { archiveOf, asOwnUser, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { havePostgres } from "../../support/servers/postgres.mjs";
 import { storeState } from "./store-state.js";
@@ -512,7 +513,9 @@ resource "terraform_data" "x" {
       await server.apply(workspace, 'variable "a" { default = "" }\nresource "terraform_data" "a" {}');
       const set = await post(`${organization}/varsets`, { name: "keys" });
       const hook = { name: "chat", url: `http://127.0.0.1:9/${secret}`, token: secret, enabled: false };
-      const forge = { "service-provider": "gitea", "http-url": "http://127.0.0.1:9", "oauth-token-string": secret };
+      const standIn = await serve(() => [404, {}]);
+      onTestFinished(standIn.close);
+      const forge = { "service-provider": "gitea", "http-url": standIn.origin, "oauth-token-string": secret };
       await post(`/workspaces/${workspace.id}/vars`, { key: "plain", value: secret });
       expect(await lastChanges()).toEqual({ key: { from: null, to: "plain" } });
       await post(`/varsets/${set.id}/relationships/vars`, { key: "hidden", value: secret, sensitive: true });

@@ -647,7 +647,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
 
       await admin.press("Customize");
       await admin.submit(`Custom access of ${name}`, { States: "read", "Lock and unlock": true });
-      expect(await admin.shown("td > .help")).toMatch(/^Runs: read · States: read · Lock and unlock/);
+      expect(await admin.shown("td > div > .help")).toMatch(/^Runs: read · States: read · Lock and unlock/);
       expect(await reads()).toEqual([true, true]);
     });
 
@@ -657,7 +657,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       await admin.open(`default/${own.name}/access`);
       await admin.press("Customize");
       await admin.submit("Custom access of former", { States: "none" });
-      expect(await admin.shown("td > .help")).toBe("Runs: apply · Variables: write · Lock and unlock");
+      expect(await admin.shown("td > div > .help")).toBe("Runs: apply · Variables: write · Lock and unlock");
       expect(await statusOf(await tokenOf(team), "DELETE", `/workspaces/${own.id}`)).toBe(403);
     });
   });

@@ -135,7 +135,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
       Format: "slack",
       "run:errored": "on",
     });
-    expect(await shown("tbody")).toMatch(/chat ?run:errored/);
+    expect(await shown("tbody")).toMatch(/chat ?slack to 127\S+ ?run:errored/);
     await open("@audit");
     expect(await shown("tbody")).toMatch(/dana@example.test gave the team .{1,60} access to the workspace app/);
     await screenshot("audit");

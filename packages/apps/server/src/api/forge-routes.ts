@@ -24,7 +24,7 @@ import {
   readWebhookSecret,
 } from "../store/repositories.js";
 import { webhookPath } from "../vcs/check-repository.js";
-import { askForge } from "../vcs/open-forge.js";
+import { askForge, checkForgeAccepts } from "../vcs/open-forge.js";
 import {
   clientResource,
   ingressResource,
@@ -88,7 +88,7 @@ export const forgeRoutes: readonly Route[] = [
     const readableRepositories = given["readable-repositories"] ?? [];
     const forge = { ...forgeOf(serviceProvider, url, given["api-url"]), appId: given.key || null };
     const token = secretOf(given, forge) ?? "";
-    checkSettings({ ...forge, url }, token);
+    await checkSettings({ ...forge, url }, token);
     const settings = { organization: request.organization, name, serviceProvider, url, readableRepositories, ...forge };
     return send(request, clientResource(await createConnection(request.database, settings, token)), 201);
   }),
@@ -96,7 +96,7 @@ export const forgeRoutes: readonly Route[] = [
     const { database, connection } = request;
     const given = await readResource(request, { attributes: changedAttributes, relationships: {} });
     const token = secretOf(given, connection);
-    if (token !== undefined) checkSettings(connection, token);
+    if (token !== undefined) await checkSettings(connection, token);
     const { name, "readable-repositories": readableRepositories } = given;
     const updated = await updateConnection(database, connection, { name, readableRepositories, token });
     for (const { id } of await listRepositories(database, connection.id)) await hintRepository(database, id);
@@ -161,13 +161,18 @@ function secretOf(
   return given["private-key"] || given["oauth-token-string"] || undefined;
 }
 
-function checkSettings({ kind, url, appId }: Pick<ForgeConnection, "kind" | "url" | "appId">, secret: string): void {
+async function checkSettings(
+  forge: Pick<ForgeConnection, "kind" | "url" | "apiUrl" | "appId">,
+  secret: string,
+): Promise<void> {
+  const { kind, url, appId } = forge;
   if (appId !== null && kind !== "github") throw new RequestError(422, "key: Only GitHub has Apps.");
   if (appId !== null && !isPrivateKey(secret))
     throw new RequestError(422, "private-key: Give the text of the App's .pem file.");
   if (secret === "") throw new RequestError(422, "oauth-token-string: Give an access token of the forge's account.");
   const problem = settingsProblem({ kind, url, token: appId === null ? secret : "any", repository: "any/repository" });
   if (problem !== undefined) throw new RequestError(422, problem);
+  await checkForgeAccepts(forge, secret);
 }
 
 function isPrivateKey(text: string): boolean {

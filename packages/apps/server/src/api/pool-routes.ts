@@ -5,6 +5,7 @@ import { type AuthenticatedRequest, matchesSearch, param, type Route, route } fr
 import { may } from "../security/access.js";
 import type { Changes } from "../store/changes.js";
 import {
+  allowsProject,
   allowsWorkspace,
   createPool,
   deletePool,
@@ -55,8 +56,10 @@ export const poolRoutes: readonly Route[] = [
   ),
   route("POST /organizations/:organization/agent-pools", "manage-pools", wholeOrganization, async (request) => {
     const settings = await readSettings(request);
+    const hasList = (settings.allowedWorkspaces ?? settings.allowedProjects) !== undefined;
     const pool = await createPool(request.database, request.organization, {
       ...settings,
+      allowsAll: settings.allowsAll ?? !hasList,
       name: named(settings.name, "A pool"),
     });
     return send(request, poolResource(request, pool), 201);
@@ -96,7 +99,7 @@ async function selectedPools(request: AuthenticatedRequest & { readonly organiza
   if (projectName) {
     const project = (await listProjects(database, organization)).find(({ name }) => name === projectName);
     const isVisible = project !== undefined && may(token, "read-project", { project });
-    pools = pools.filter((pool) => isVisible && (pool.allowsAll || pool.allowedProjects.includes(project.id)));
+    pools = pools.filter((pool) => isVisible && allowsProject(pool, project.id));
   }
   const { sort } = validated(sorting, http.req.query());
   if (sort.endsWith("created-at")) pools.sort((a, b) => a.createdAt.getTime() - b.createdAt.getTime());

@@ -13,7 +13,7 @@ import {
   passOnExecutionModes,
   updateProject,
 } from "../store/projects.js";
-import { chosenPool, poolId } from "./chosen-pool.js";
+import { checkPoolAllows, chosenPool, poolId } from "./chosen-pool.js";
 import { projectResource } from "./organization-resources.js";
 import { displayName, members, named, readDocument, readResource, switchable } from "./read-document.js";
 import { send, sendList, sendNothing } from "./send.js";
@@ -56,7 +56,7 @@ export const projectRoutes: readonly Route[] = [
   route(`GET ${path}`, "read-project", inProject, (request) => send(request, projectResource(request.project))),
   route(`PATCH ${path}`, "update-project", inProject, async (request) => {
     const { organization, effectiveExecutionMode: executionMode, effectivePoolId: poolId } = request.project;
-    const settings = await readSettings(request, organization, { executionMode, poolId });
+    const settings = await readSettings(request, organization, { executionMode, poolId }, request.project.id);
     const project = await request.database.transaction(async (transaction) => {
       const updated = await updateProject(transaction, request.project, settings);
       await passOnExecutionModes(transaction, updated.organization);
@@ -81,6 +81,7 @@ async function readSettings(
   request: AuthenticatedRequest,
   organization: string,
   present: Pick<OrganizationSettings, "executionMode" | "poolId">,
+  projectId?: string,
 ): Promise<Changes<ProjectSettings>> {
   const given = await readResource(request, shape);
   const hasOwnMode = given["setting-overwrites"]?.["default-execution-mode"];
@@ -88,6 +89,8 @@ async function readSettings(
   const own = given["default-execution-mode"] ?? (hasOwnMode === true || id ? present.executionMode : undefined);
   const mode = hasOwnMode === false ? null : own;
   const pool = await chosenPool(request.database, { organization, mode, id, present: present.poolId });
+  if (pool && pool !== present.poolId)
+    await checkPoolAllows(request.database, request.token, pool, { kind: "project", id: projectId });
   return { name, description, tags, executionMode: mode, poolId: pool };
 }
 

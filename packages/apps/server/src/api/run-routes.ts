@@ -115,9 +115,9 @@ export const runRoutes: readonly Route[] = [
   route("POST /runs/:run/actions/force-execute", "admin", inRun, (request) =>
     forceExecute(request.database, request.run.id, request.token).then(() => sendNothing(request, 202)),
   ),
-  // `decide` asks for more, except from the run's author.
+  // `decide` asks for the right, which depends on the run's author. Asking for less here first would name the wrong one.
   ...decisions.map((decision) =>
-    route(`POST /runs/:run/actions/${decision}`, "plan", inRun, async (request) => {
+    route(`POST /runs/:run/actions/${decision}`, "read", inRun, async (request) => {
       const { comment, attempt: seenAttempt, prompted } = await readDocument(request, decisionDocument);
       if (decision === "apply") refuseOutdatedClient(request.http.req);
       // Another client may have saved the plan.

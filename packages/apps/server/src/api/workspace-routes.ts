@@ -13,7 +13,7 @@ import type { Project } from "../store/projects.js";
 import { listWorkspaces, type WorkspaceFilter, workspaceOrders } from "../store/workspace-list.js";
 import { configureWorkspace, createWorkspace, type Workspace, type WorkspaceSettings } from "../store/workspaces.js";
 import { saveWithLink } from "../vcs/connect-workspace.js";
-import { chosenPool } from "./chosen-pool.js";
+import { checkPoolAllows, chosenPool } from "./chosen-pool.js";
 import { vcsRepo } from "./forge-resources.js";
 import { linkedId, named, readDocument, readResource } from "./read-document.js";
 import { send, sendNothing, sendPage } from "./send.js";
@@ -53,7 +53,7 @@ export const workspaceRoutes: readonly Route[] = [
   }),
   route("POST /organizations/:organization/workspaces", "create-workspaces", inRequestedProject, async (request) => {
     const { database, given, project } = request;
-    const settings = await readSettings(database, project.organization, given);
+    const settings = await readSettings(request, { organization: project.organization, projectId: project.id }, given);
     const name = named(given.name, "A workspace");
     const workspace = await saveWithLink(database, { organization: project.organization }, given["vcs-repo"], (each) =>
       createWorkspace(each, project, { ...settings, name }),
@@ -131,19 +131,21 @@ async function projectOf(request: AuthenticatedRequest, organization: string, id
 }
 
 async function readSettings(
-  store: Store,
-  organization: string,
+  { database, token }: AuthenticatedRequest,
+  { organization, projectId }: Pick<Workspace, "organization" | "projectId">,
   given: z.infer<z.ZodObject<typeof workspaceShape.attributes & typeof workspaceShape.relationships>>,
   before?: Workspace,
 ): Promise<Changes<WorkspaceSettings>> {
   const settings = settingsOf(given, before);
   const mode = settings.inheritsExecutionMode ? null : settings.executionMode;
-  const poolId = await chosenPool(store, {
+  const poolId = await chosenPool(database, {
     organization,
     mode,
     id: mode === null ? null : given["agent-pool-id"],
     present: before?.poolId ?? null,
   });
+  if (poolId && poolId !== before?.poolId)
+    await checkPoolAllows(database, token, poolId, { kind: "workspace", id: before?.id, projectId });
   return { ...settings, poolId, tagNames: given.tags, tags: given["tag-bindings"] };
 }
 
@@ -154,7 +156,7 @@ async function update(request: WorkspaceCall): Promise<Response> {
   // Another project brings its variable sets, and with them its credentials.
   for (const id of projectId === workspace.projectId ? [] : [workspace.projectId, projectId])
     demand(request, "move-workspaces", { project: await projectOf(request, workspace.organization, id) });
-  const settings = { ...(await readSettings(database, workspace.organization, given, workspace)), projectId };
+  const settings = { ...(await readSettings(request, { ...workspace, projectId }, given, workspace)), projectId };
   const configure = (store: Store): Promise<Workspace> => configureWorkspace(store, workspace, settings);
   const saved = await saveWithLink(database, workspace, given["vcs-repo"], configure);
   if (saved.name !== workspace.name) database.restoreWatch.noteWorkspace();

@@ -2,12 +2,12 @@ import type { Context } from "hono";
 import type { Database } from "../database/database.js";
 import { type Log, RequestError } from "../errors.js";
 import { decideAccess, organizationOf, type Scope } from "../security/access.js";
+import { describeMissingRight } from "../security/missing-right.js";
 import type { Permission } from "../security/permissions.js";
 import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
 import { type AuditTrail, changesOf, formatWarning, membersOf } from "./audit-trail.js";
-import { describeMissingRight } from "./missing-right.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {

@@ -1,6 +1,7 @@
 import type { Database, Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { may } from "../security/access.js";
+import { describeMissingRight } from "../security/missing-right.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { type Run, unfinishedRuns } from "../store/runs.js";
 import { haveSameHolder, type Token } from "../store/tokens.js";
@@ -70,7 +71,7 @@ export async function decideIn(transaction: Transaction, runId: string, request:
   if (!(await permittedDecisions(transaction, token, workspace, run)).includes(decision))
     throw new RequestError(
       403,
-      `To ${decision} this run, a token needs the role "apply", or a team with the right "runs: apply".`,
+      `To ${decision} this run, your token needs ${describeMissingRight("apply", { workspace })}.`,
     );
   if (!isPossible(decision, run)) throw impossible(decision, run);
   if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)

@@ -55,6 +55,7 @@ export async function notifyOfStatus(subject: Subject, { actor }: Cause): Promis
 function statusMessage(run: Run): string {
   const { status, holdReason, options } = run;
   if (holdReason !== null && (status === "planned" || isHeldBack(run))) return holdReason;
+  if (status === "planned") return "Run needs approval";
   if (status === "applied" && options.round?.remainder) return `Round ${roundNumber(run)} applied, and work remains`;
   return `Run ${status.replaceAll("_", " ")}`;
 }

@@ -88,6 +88,11 @@ export function isSharedWithRuns(workspace: WorkspaceScope, { id, projectId, org
   return may(holder, "read-state", { workspace });
 }
 
+/** What the members of `team` may do in `scope`, by that team alone. */
+export function permissionsOfMembers(team: Membership, scope: Scope): readonly Permission[] {
+  return grantedByTeams({ teams: [team] }, scope) ?? [];
+}
+
 function grantedByRole(holder: Holder, scope: Scope): readonly Permission[] | undefined {
   const { workspace, admitsMembers = false } = scope;
   const organization = organizationOf(scope);
@@ -107,7 +112,7 @@ function isSharedWith(workspace: WorkspaceScope, { reader }: Holder): boolean {
   return isNeighbour || reader.id === workspace.id || workspace.stateReaders.includes(reader.id);
 }
 
-function grantedByTeams(holder: Holder, scope: Scope): readonly Permission[] | undefined {
+function grantedByTeams(holder: Pick<Holder, "teams">, scope: Scope): readonly Permission[] | undefined {
   const { workspace, project, admitsMembers = false } = scope;
   const organization = organizationOf(scope);
   const ofMember: readonly Permission[] = admitsMembers ? ["see", "read"] : [];

@@ -97,7 +97,12 @@ export function allowsWorkspace(
   { id, projectId }: { readonly id: string; readonly projectId: string },
 ): boolean {
   if (scope.excludedWorkspaces.includes(id)) return false;
-  return scope.allowsAll || scope.allowedWorkspaces.includes(id) || scope.allowedProjects.includes(projectId);
+  return scope.allowedWorkspaces.includes(id) || allowsProject(scope, projectId);
+}
+
+/** Single workspaces of the project may still be excluded. */
+export function allowsProject(scope: WorkerScope, id: string): boolean {
+  return scope.allowsAll || scope.allowedProjects.includes(id);
 }
 
 function selectPools(store: Store) {

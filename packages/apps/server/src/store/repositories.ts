@@ -43,6 +43,12 @@ export function listRepositories(store: Store, connectionId: string): Promise<re
   return store.query.selectFrom("repositories").select(selected).where("connectionId", "=", connectionId).execute();
 }
 
+/** Why the last check failed as a whole, and not only for one branch, pull request or module. Such a problem starts with the repository's name. */
+export function checkFailure({ identifier, problems }: Repository): string | undefined {
+  const prefix = `${identifier}: `;
+  return problems.find((problem) => problem.startsWith(prefix))?.slice(prefix.length);
+}
+
 /** Find or create a repository, and lock its row. Call this before locking a workspace. */
 export async function useRepository(
   transaction: Transaction,

@@ -89,7 +89,24 @@ export async function readWebhookTarget(store: Store, id: string): Promise<Webho
 }
 
 export async function recordDelivery(store: Store, id: string, result: string): Promise<void> {
-  await store.query.updateTable("webhooks").set({ lastDelivery: result }).where("id", "=", id).execute();
+  const lastDelivery = `${new Date().toISOString()}: ${result}`;
+  await store.query.updateTable("webhooks").set({ lastDelivery }).where("id", "=", id).execute();
+}
+
+export interface Delivery {
+  readonly at: Date;
+  readonly result: string;
+  readonly isDelivered: boolean;
+}
+
+/** The two results of a whole delivery, by HTTP and by e-mail. Every other result is a failure. */
+const delivered = /^(status 2\d\d|sent to (\d+) of \2 (remaining )?recipients)$/;
+
+/** Read what `recordDelivery` has stored. */
+export function lastDeliveryOf({ lastDelivery }: Pick<Webhook, "lastDelivery">): Delivery | undefined {
+  const [, time, result] = /^(\S+Z): (.*)$/.exec(lastDelivery ?? "") ?? [];
+  if (time === undefined || result === undefined) return undefined;
+  return { at: new Date(time), result, isDelivered: delivered.test(result) };
 }
 
 export async function deleteWebhook(store: Store, id: string): Promise<void> {

@@ -3,7 +3,7 @@ import { connectForge, type Forge, ForgeError, type ForgeErrorReason, settingsPr
 import type { Store } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { type ForgeConnection, listConnections, readConnectionToken } from "../store/forge-connections.js";
-import { installationToken } from "./github-app.js";
+import { installationToken, listInstallations } from "./github-app.js";
 import { mayRunRead } from "./readable-repositories.js";
 import type { Repositories } from "./submodules.js";
 
@@ -93,6 +93,30 @@ export async function askForge<T>(
   } catch (error) {
     if (signal.aborted) throw new RequestError(422, `${repository}: The forge did not answer within a minute.`);
     throw error instanceof ForgeError ? new RequestError(422, `${repository}: ${describeFailure(error)}`) : error;
+  }
+}
+
+const tokenCheckTimeoutMs = 10_000;
+
+/**
+ * Refuse a token, or an App's key, that the forge rejects. Any other failure says nothing about the token, and shows once a
+ * repository uses the connection.
+ */
+export async function checkForgeAccepts(
+  { kind, url, apiUrl, appId }: Pick<ForgeConnection, "kind" | "url" | "apiUrl" | "appId">,
+  secret: string,
+): Promise<void> {
+  const signal = AbortSignal.timeout(tokenCheckTimeoutMs);
+  const pause = () => Promise.reject(new ForgeError("unavailable", "The check is not repeated."));
+  const settings = { kind, url, token: secret, repository: "any/repository" };
+  try {
+    if (appId !== null) await listInstallations({ appId, privateKey: secret, apiUrl }, signal);
+    else await (await connectForge(settings, { env: process.env, signal, pause })).account();
+  } catch (error) {
+    if (!(error instanceof ForgeError)) throw error;
+    if (appId !== null && error.reason === "forbidden") throw new RequestError(422, error.diagnostic.detail);
+    if (error.status === 401)
+      throw new RequestError(422, "The forge refused this token (status 401). It is wrong, revoked or expired.");
   }
 }
 

@@ -58,13 +58,25 @@ export function textArea(name: string, value = "", rows = 3): Html {
   return html`<textarea name="${name}" rows="${rows}" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>`;
 }
 
-export function switchField(label: string, attribute: string, isOn = false): Html {
+export function switchField(label: string, attribute: string, isOn = false, help?: string): Html {
   const name = `switch:attributes.${attribute}`;
-  return html`<label class="check">${hidden(name)}<input type="checkbox" name="${name}" ${isOn && "checked"}> ${label}</label>`;
+  const text = help === undefined ? label : html`<span>${label}<br><span class="help">${help}</span></span>`;
+  return html`<label class="check">${hidden(name)}<input type="checkbox" name="${name}" ${isOn && "checked"}> ${text}</label>`;
 }
 
-export function itemField(attribute: string, value: string): Html {
-  return html`<label class="check"><input type="checkbox" name="item:attributes.${attribute}" value="${value}"> ${value}</label>`;
+/** Boxes of which the visitor must tick at least one. */
+export function itemsField(
+  label: string,
+  attribute: string,
+  values: readonly string[],
+  chosen: readonly string[],
+): Html {
+  const name = `item:attributes.${attribute}`;
+  const boxes = values.map(
+    (value) =>
+      html`<label class="check"><input type="checkbox" name="${name}" value="${value}" ${chosen.includes(value) && "checked"}> ${value}</label>`,
+  );
+  return html`<fieldset><legend>${label}</legend>${hidden(name)}<div class="row">${boxes}</div></fieldset>`;
 }
 
 /** A value, or a value and its text. */

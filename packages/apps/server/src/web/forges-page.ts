@@ -6,6 +6,7 @@ import { withPrefix } from "../ids.js";
 import { may } from "../security/access.js";
 import { type ForgeConnection, listConnections } from "../store/forge-connections.js";
 import { apiForm, choiceField, deleteButton, field, hidden, textArea, textField } from "./api-forms.js";
+import { connectionNotices } from "./forge-notices.js";
 import { type Html, notice, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab } from "./organization-frame.js";
 import { knownHostSection, sshKeySection } from "./ssh-key-forms.js";
@@ -32,7 +33,8 @@ async function showForges(request: OrganizationPageRequest): Promise<Response> {
           Narrow its readable repositories from <code>*</code> to those that runs need. The audit log shows what they fetch.`,
       ),
     );
-  const body = html`${warnings}${table(["Name", "Address", "Token ID", "Runs may read", ""], rows, "No forge is connected.")}
+  const failures = await Promise.all(connections.map((each) => connectionNotices(request, each, titleOf(each))));
+  const body = html`${failures.flat()}${warnings}${table(["Name", "Address", "Token ID", "Runs may read", ""], rows, "No forge is connected.")}
     ${mayManage && connectForms(request)}${await sshKeySection(request)}${await knownHostSection(request)}`;
   return sendOrganizationTab(request, "Forges", body);
 }

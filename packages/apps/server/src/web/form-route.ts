@@ -65,7 +65,7 @@ async function documentOf(request: AuthenticatedRequest, fields: URLSearchParams
     ["null", () => null],
     ["switch", (text) => text !== ""],
     ["choice", (attribute) => (attribute === "" ? {} : { [attribute]: true })],
-    ["item", (_, name) => fields.getAll(name)],
+    ["item", (_, name) => tickedItems(fields.getAll(name))],
     ["tags", tagRelationships],
     ["link", (id) => ({ id })],
     ["links", (_, name) => fields.getAll(name).flatMap((id) => (id === "" ? [] : { id }))],
@@ -114,6 +114,12 @@ function withValue(holder: object, [step = "", ...rest]: readonly string[], valu
   const inner = isRecord(present) ? present : {};
   if (rest.length > 0) return { ...holder, [step]: withValue(inner, rest, value) };
   return { ...holder, [step]: isRecord(present) && isRecord(value) ? { ...inner, ...value } : value };
+}
+
+function tickedItems(values: readonly string[]): readonly string[] {
+  const ticked = values.filter((value) => value !== "");
+  if (ticked.length === 0) throw new RequestError(422, "Tick at least one box of the list.");
+  return ticked;
 }
 
 function linesOf(text: string): readonly string[] {

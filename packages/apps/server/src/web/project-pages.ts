@@ -44,7 +44,7 @@ export const projectPages: readonly Route[] = [
     const fields = html`${textField("Name", "name", project.name)}${textField("Description", "description", project.description)}`;
     const body = html`<h1>${project.name}</h1>
       ${may(token, "update-project", { project }) && apiForm(request, `PATCH /projects/${project.id}`, { heading: "Settings", button: "Save" }, fields)}
-      ${may(token, "read-project-teams", { project }) && (await accessSection(request, "project", project))}`;
+      ${may(token, "read-project-teams", { project }) && (await accessSection(request, { project }))}`;
     return sendOrganizationTab({ ...request, organization: project.organization }, "Projects", body);
   }),
 ];

@@ -9,6 +9,7 @@ import { listSharedTokens, mayIssueTeamTokens } from "../store/tokens.js";
 import { apiForm, deleteButton, switchField, textField } from "./api-forms.js";
 import { ago, type Html, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
+import { describePermissions } from "./permission-words.js";
 
 const base = "/app/:organization/@teams";
 const groupLabel = "Group of the identity provider";
@@ -71,14 +72,15 @@ function settingsForm(request: AuthenticatedRequest, team: Team): Html {
   const { id, name, ssoGroup, organizationAccess, membersManageTokens } = team;
   const rights = Object.entries(organizationRights)
     .filter(([, permissions]) => permissions.length > 0 && name !== owners)
-    .map(([right]) =>
+    .map(([right, permissions]) =>
       switchField(
         right,
         `organization-access.${right}`,
         organizationAccess.some((each) => each === right),
+        describePermissions(permissions),
       ),
     );
-  const fields = html`${textField(groupLabel, "sso-team-id", ssoGroup ?? "")}<div class="row">${rights}</div>
+  const fields = html`${textField(groupLabel, "sso-team-id", ssoGroup ?? "")}${rights.length > 0 && html`<fieldset><legend>In the whole organization</legend>${rights}</fieldset>`}
     ${name !== owners && tokenSwitch(membersManageTokens)}`;
   return apiForm(request, `PATCH /teams/${id}`, { heading: "Members and rights", button: "Save" }, fields);
 }

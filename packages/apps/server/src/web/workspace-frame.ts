@@ -12,6 +12,7 @@ import { findRun, type Run } from "../store/runs.js";
 import { apiForm, type Form, field, fixedLink, hidden, select, switchField, textArea, textField } from "./api-forms.js";
 import { configurationField } from "./configuration-field.js";
 import { objectCount, statusBadge, tagLinks, trailTo, workspacePath } from "./describe.js";
+import { repositoryNotice } from "./forge-notices.js";
 import { holdSummary, holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
 import { ago, type Html, live, navigation, notice, sendPage } from "./layout.js";
@@ -123,7 +124,7 @@ async function newRunButton(request: WorkspacePageRequest): Promise<Html | false
 
 async function notices(request: WorkspacePageRequest): Promise<Html> {
   const { failedChecks } = request.workspace;
-  return html`${await lockNotice(request)}${await interruptionNotice(request)}${await unconfirmedNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
+  return html`${await repositoryNotice(request)}${await lockNotice(request)}${await interruptionNotice(request)}${await unconfirmedNotice(request)}${halfAppliedNotice(request)}${await behindNotice(request)}${driftNotice(request)}${restoreNotice(request)}
     ${failedChecks.length > 0 && notice("bad", html`Failed checks: ${addressList(failedChecks)}. The log of the last run or drift check has their messages.`)}`;
 }
 

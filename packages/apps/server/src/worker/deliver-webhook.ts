@@ -44,7 +44,7 @@ export async function deliverWebhook(
     webhook.format === "email"
       ? await sendMail(await database.retryTransaction(publishedMailServer), target.addresses ?? [], payload, remaining)
       : await post(target, payload);
-  await database.retryTransaction((store) => recordDelivery(store, id, `${new Date().toISOString()}: ${result}`));
+  await database.retryTransaction((store) => recordDelivery(store, id, result));
   if (!isFinal && askedMs !== undefined) return { version: 1, askedMs };
   return deferred ?? isFinal;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { permissions } from "../security/permissions.js";
 import { describeMissingRight } from "./missing-right.js";
+import { permissions } from "./permissions.js";
 
 const scopes = {
   workspace: { workspace: { organization: "acme" } },

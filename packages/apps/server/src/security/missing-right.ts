@@ -1,12 +1,12 @@
-import { organizationOf, type Scope } from "../security/access.js";
+import { organizationOf, type Scope } from "./access.js";
 import {
   leastValueThatPermits,
   organizationRights,
   owners,
   type Permission,
   permissionsOfRole,
-} from "../security/permissions.js";
-import { type Place, rightsAt } from "../security/right-names.js";
+} from "./permissions.js";
+import { type Place, rightsAt } from "./right-names.js";
 
 /** From the least to the greatest. Nobody can issue a token with another role. */
 const issuableRoles = ["read", "plan", "apply", "admin"] as const;
