@@ -19,6 +19,7 @@ import {
   GeneratedRange,
   type Scope,
   type TemplateExpression,
+  traversalsIn,
 } from "@landform/hcl";
 import { isRemote } from "../../evaluate/deprecation.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
@@ -219,6 +220,8 @@ function writtenSources({ written, selector }: WrittenUse, { expression, name }:
   const { range } = written;
   // A program has computed this value, from whatever it had.
   if (range instanceof GeneratedRange && range.inputs !== undefined) return nameless(way);
+  // Nothing inside a secret may be followed, so one that is put together here is only passed on.
+  if (way.isSecret && written.kind !== "template" && traversalsIn(written).length > 0) return nameless(way);
   if (written.kind === "template" && isOnlyGlue(written)) return [];
   const inner = name === undefined ? undefined : pathTo(expression, written);
   const path = name === undefined || inner === undefined ? undefined : [name, ...inner];
