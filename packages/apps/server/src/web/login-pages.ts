@@ -4,9 +4,9 @@ import { z } from "zod";
 import { anyToken } from "../http/finders.js";
 import { readForm, validated } from "../http/input.js";
 import { type IncomingRequest, type Route, route } from "../http/route.js";
-import { issueTicket, redeemTicket } from "../security/tickets.js";
 import { copyToken, findToken } from "../store/tokens.js";
 import { sendPage } from "./layout.js";
+import { issueCode, useCode } from "./session.js";
 
 // `terraform login`: OAuth's authorization code flow with PKCE, in which the command listens on its own machine.
 
@@ -36,9 +36,10 @@ export const loginPages: readonly Route[] = [
     </form>`;
     return sendPage(request, { title: "Sign in on the command line", body });
   }),
-  route("POST /app/settings/login", "read", anyToken, ({ http, database, token }) => {
+  route("POST /app/settings/login", "read", anyToken, (request) => {
+    const { http, token } = request;
     const { redirect_uri: redirect, state, code_challenge: challenge } = validated(authorization, http.req.query());
-    const code = issueTicket(database.keys, purposeOf(challenge, redirect), token.id, 60);
+    const code = issueCode(request, purposeOf(challenge, redirect), token);
     return http.redirect(`${redirect}?${new URLSearchParams({ code, state }).toString()}`, 303);
   }),
 ];
@@ -49,7 +50,7 @@ export const loginTokenRoute: Route<IncomingRequest> = {
     const { http, database } = request;
     const { code = "", code_verifier: verifier = "", redirect_uri: redirect = "" } = await readForm(request);
     const challenge = createHash("sha256").update(verifier).digest("base64url");
-    const session = await findToken(database, redeemTicket(database.keys, purposeOf(challenge, redirect), code) ?? "");
+    const session = await findToken(database, (await useCode(request, purposeOf(challenge, redirect), code)) ?? "");
     if (session === undefined) return http.json({ error: "invalid_grant" }, 400);
     return http.json({ access_token: (await copyToken(database, session, "login")).secret, token_type: "bearer" });
   },
