@@ -602,7 +602,7 @@ resource "terraform_data" "x" {
       expect(history).toContain("Serial 1");
       expect(list + history).not.toContain(secret);
       const address = encodeURIComponent(`terraform_data.web["${secret}"]`);
-      expect(await open(`${base}/history?address=${address}`)).toContain("no object with this address");
+      expect(await open(`${base}/history?address=${address}`)).toContain("has changed an object with this address");
     });
   });
 });

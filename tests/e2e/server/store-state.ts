@@ -4,10 +4,15 @@ import { type RunServer, resource } from "../../support/run-server.js";
 import type { Sandbox } from "../../support/sandbox.js";
 
 /** Give a workspace a state without a run. `members` replace those of an empty first state. */
-export async function storeState(server: RunServer, { id }: { id: string }, members = {}): Promise<void> {
+export async function storeState(
+  server: RunServer,
+  { id }: { id: string },
+  members = {},
+  attributes = {},
+): Promise<void> {
   const state = { version: 4, terraform_version: "1.5.0", serial: 1, lineage: "one", resources: [], ...members };
   const text = JSON.stringify(state);
-  const version = resource({ serial: state.serial, md5: hash("md5", text), state: btoa(text) });
+  const version = resource({ serial: state.serial, md5: hash("md5", text), state: btoa(text), ...attributes });
   await server.api("POST", `/workspaces/${id}/actions/lock`);
   await server.api("POST", `/workspaces/${id}/state-versions`, version);
   await server.api("POST", `/workspaces/${id}/actions/unlock`);

@@ -27,6 +27,14 @@ export {
   withUnresolvedOf,
   writerExcerptOf,
 } from "@landform/project";
+export {
+  compareVersions,
+  ObjectTrail,
+  type ReadVersion,
+  type Step,
+  type VersionSource,
+  walkHistory,
+} from "@landform/project/history";
 export { failedPlans } from "./api/failed-plan.js";
 export { openIgnoring } from "./api/open.js";
 export { otherWorkspaces } from "./api/other-workspaces.js";

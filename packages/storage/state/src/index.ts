@@ -10,6 +10,7 @@ export {
 } from "./fingerprints.js";
 export { formatIdentities } from "./format-identities.js";
 export { isStateConflict } from "./guarded-writer.js";
+export { foldByRun, type Write } from "./history/fold-by-run.js";
 export {
   type Author,
   type HistoryEntry,

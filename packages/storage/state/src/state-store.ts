@@ -22,8 +22,11 @@ export interface StateStore {
   readonly history?: StateHistory | undefined;
   /** The ID in `history` of the snapshot that was last read, if the service has said it. */
   readonly versionId?: (() => string | undefined) | undefined;
-  /** Where a run notes who it is: in `SnapshotDetails.note`, or in its lock's `Info`. Other stores get no note. */
-  readonly notePlace?: "metadata" | "lock" | undefined;
+  /**
+   * Where a run notes who it is: in `SnapshotDetails.note`, or in its lock's `Info`. A `server` knows that itself, and gets
+   * only `SnapshotDetails.onlyMoves`. Other stores get no note.
+   */
+  readonly notePlace?: "metadata" | "lock" | "server" | undefined;
   /** Report, without changing anything, what would make `write` or `writeBackup` fail. Only in stores that can tell. */
   checkWritable?(): Promise<readonly Diagnostic[]>;
   /** Back up the snapshot that is about to be replaced, if the store supports backups. */
@@ -63,6 +66,8 @@ export interface SnapshotDetails {
   readonly isEncrypted: boolean;
   /** An encoded `WriterNote` for the object's metadata. If the server refuses it, the store writes without it. */
   readonly note?: string | undefined;
+  /** Each object that has left its address during this run is still in the state. */
+  readonly onlyMoves?: boolean;
   /** If this write fails, the stored snapshot is no more outdated than it was. */
   readonly isDispensable?: boolean;
   /** Errors if another run has written meanwhile. Stores without conditions call it before they repeat a write after an outage. */

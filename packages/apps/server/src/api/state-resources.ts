@@ -26,6 +26,7 @@ export function versionResource(request: AuthenticatedRequest, version: StateVer
       size,
       "created-at": createdAt,
       "created-by": createdBy,
+      "only-moves": version.onlyMoves,
       "writer-excerpt-v1": version.writerExcerpt,
       ...urls,
     },

@@ -29,6 +29,7 @@ const newVersion = {
     md5: z.string(),
     lineage: z.string().default(""),
     force: z.boolean().default(false),
+    "only-moves": z.boolean().default(false),
     state: z.string().optional(),
     "json-state": z.string().optional(),
     "json-state-outputs": z.string().optional(),
@@ -124,14 +125,15 @@ function byOutput(request: AuthenticatedRequest): ReturnType<typeof inStateVersi
 /** Without the state in the request, the version waits for an upload. */
 async function create(request: AuthenticatedRequest & InWorkspace): Promise<Response> {
   const { database, token, workspace } = request;
-  const { serial, md5, lineage, force, state, run } = await readResource(request, newVersion, limits.stateBytes);
+  const given = await readResource(request, newVersion, limits.stateBytes);
+  const { serial, md5, lineage, force, state, run, "only-moves": onlyMoves } = given;
   if (run !== undefined)
     request.trail.warnings.push({
       attribute: "run",
       outcome: "not stored",
       reason: "only a state that a run has written belongs to it",
     });
-  const announced = { id: newId("sv"), workspaceId: workspace.id, serial, md5, lineage, isForced: force };
+  const announced = { id: newId("sv"), workspaceId: workspace.id, serial, md5, lineage, isForced: force, onlyMoves };
   const version =
     state === undefined
       ? await database.transaction(async (transaction) => {
@@ -144,7 +146,13 @@ async function create(request: AuthenticatedRequest & InWorkspace): Promise<Resp
 
 async function storeVersion(
   { database, token, http }: AuthenticatedRequest,
-  { id, workspaceId, md5, isForced }: Pick<StateVersion, "id" | "workspaceId" | "md5" | "isForced">,
+  {
+    id,
+    workspaceId,
+    md5,
+    isForced,
+    onlyMoves,
+  }: Pick<StateVersion, "id" | "workspaceId" | "md5" | "isForced" | "onlyMoves">,
   content: Buffer,
 ): Promise<StateVersion> {
   const state = await sealState(database.keys, id, content);
@@ -159,7 +167,7 @@ async function storeVersion(
     const knowsJournals = http.req.header("User-Agent")?.startsWith("landform/") === true;
     const kept = knowsJournals ? content : await keepUnresolved(transaction, workspace, content);
     const next = kept === content ? state : { ...(await sealState(database.keys, id, kept)), md5: state.md5 };
-    return replaceState(transaction, workspace, next, { createdBy: token.name, isForced });
+    return replaceState(transaction, workspace, next, { createdBy: token.name, isForced, onlyMoves });
   });
   await rememberSecrets(database, { workspaceId }).catch(ignoreDamage);
   return version;

@@ -57,6 +57,7 @@ function resourceOf(request: AuthenticatedRequest, workspace: Workspace, details
     attributes: {
       ...attributesOf(workspace),
       "has-journal": details?.hasJournal ?? false,
+      "records-moves": true,
       permissions: permissionsOf(can),
       actions: { "is-destroyable": true },
     },

@@ -15,6 +15,7 @@ import { migration14 } from "./migration-14.js";
 import { migration15 } from "./migration-15.js";
 import { migration16 } from "./migration-16.js";
 import { migration17 } from "./migration-17.js";
+import { migration18 } from "./migration-18.js";
 
 /**
  * The schema's versions. A released migration never changes: add another. Columns of type `bytea` hold sealed values,
@@ -38,4 +39,5 @@ export const migrations: readonly string[] = [
   migration15,
   migration16,
   migration17,
+  migration18,
 ];

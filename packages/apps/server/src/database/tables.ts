@@ -381,6 +381,9 @@ export interface Tables {
     createdAt: Generated<Date>;
     secretSpans: Generated<readonly number[]>;
     writerExcerpt: string | null;
+    onlyMoves: Generated<boolean>;
+    restoredSerial: number | null;
+    settlement: string | null;
   };
   teamAccess: {
     id: string;

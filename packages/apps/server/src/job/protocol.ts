@@ -267,7 +267,8 @@ export interface ObjectProgress {
 
 /** Data travels in the body of the message or of its reply. */
 export type JobRequest =
-  | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
+  | { readonly kind: "log" | "readConfiguration" | "readState" | "confirmLock" | "listJournal" }
+  | { readonly kind: "writeState"; readonly onlyMoves?: boolean | undefined }
   | { readonly kind: "readMarks" }
   | ({ readonly kind: "readOutputs" } & CodeReads)
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }

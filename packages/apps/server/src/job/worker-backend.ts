@@ -28,13 +28,14 @@ function lockedStore(channel: WorkerChannel, action: Task["action"]): StateStore
   return {
     writesUnchanged: false,
     writesConditionally: true,
+    notePlace: "server",
     async read() {
       if (snapshot === undefined || !isShared) snapshot = await channel.request({ kind: "readState" });
       return { value: snapshot, diagnostics: [] };
     },
-    async write(next) {
+    async write(next, details) {
       isShared = false;
-      await channel.request({ kind: "writeState" }, next);
+      await channel.request({ kind: "writeState", onlyMoves: details?.onlyMoves }, next);
       return [];
     },
     locking: {

@@ -68,7 +68,7 @@ export async function settleRecords(
   const batches = await readBatches(transaction, workspaceId);
   const kept = { batches, snapshot: await readState(transaction, workspace.stateVersionId) };
   const settled = await (action === "accept-objects" ? acceptInKept(kept) : discardInKept(kept));
-  await save(transaction, workspace, kept, settled, { createdBy: token.name });
+  await save(transaction, workspace, kept, settled, { createdBy: token.name, settlement: action });
 }
 
 /** Whether the journal may be that of a job which is still at work. */
@@ -118,7 +118,7 @@ async function save(
   workspace: Workspace,
   before: KeptState,
   after: KeptState,
-  authorship: Pick<StateAuthorship, "runId" | "createdBy">,
+  authorship: Pick<StateAuthorship, "runId" | "createdBy" | "settlement">,
 ): Promise<Workspace> {
   for (const name of before.batches.keys())
     if (!after.batches.has(name)) await deleteJournalEntry(transaction, workspace.id, name);

@@ -83,6 +83,10 @@ export function restoreState(database: Database, token: Token, earlier: StateVer
     if (content === undefined) throw new RequestError(409, `${earlier.id} was never uploaded.`);
     const copy = await keepUnresolved(transaction, workspace, withSerial(content, (current?.serial ?? 0) + 1));
     const state = await sealState(database.keys, newId("sv"), copy, secretsAt(content, earlier.secretSpans));
-    return replaceState(transaction, workspace, state, { createdBy: token.name, restoredFrom: earlier.id });
+    return replaceState(transaction, workspace, state, {
+      createdBy: token.name,
+      restoredFrom: earlier.id,
+      restoredSerial: earlier.serial,
+    });
   });
 }

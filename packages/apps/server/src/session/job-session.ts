@@ -30,7 +30,7 @@ import { readArtifact, sealArtifact } from "../store/run-artifacts.js";
 import { appendLog, logLength } from "../store/run-logs.js";
 import { startProgress, updateProgress } from "../store/run-progress.js";
 import { findRun } from "../store/runs.js";
-import { readState, sealState } from "../store/state-versions.js";
+import { findStateVersion, readState, sealState } from "../store/state-versions.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
 import { buildTask } from "./build-task.js";
 import { escapeLog } from "./escape-log.js";
@@ -122,7 +122,7 @@ export class JobSession implements Session {
       case "readState":
         return this.#readState(id);
       case "writeState":
-        return this.#writeState(id, body);
+        return this.#writeState(id, body, request.onlyMoves === true);
       case "confirmLock":
         return requireLock(await this.#check());
       case "listJournal":
@@ -184,13 +184,16 @@ export class JobSession implements Session {
     return retryTransient(() => readState(this.#database, stateId));
   }
 
-  async #writeState(id: number, content: Buffer): Promise<void> {
+  async #writeState(id: number, content: Buffer, hasOnlyMoved: boolean): Promise<void> {
     const { secrets } = await this.task();
     const state = await sealState(this.#database.keys, newId("sv"), content, secrets);
     await this.#change(async ({ transaction, workspace, run }) => {
       if (!(await recordRequest(transaction, this.#job, id))) return;
       requireLock({ id: run.id, lockRunId: workspace.lockRunId });
-      await replaceState(transaction, workspace, state, { runId: run.id, createdBy: run.createdBy });
+      // A job does not know what an earlier attempt of its run has deleted.
+      const last = await findStateVersion(transaction, workspace.stateVersionId);
+      const onlyMoves = hasOnlyMoved && (last?.runId !== run.id || last.onlyMoves);
+      await replaceState(transaction, workspace, state, { runId: run.id, createdBy: run.createdBy, onlyMoves });
       await recordState(transaction, this.#job, state.id);
     });
   }

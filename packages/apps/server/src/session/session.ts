@@ -101,7 +101,8 @@ export const jobReport: z.ZodType<JobReport> = z.object({ outcome: outcome.optio
 const jobMessage: z.ZodType<JobMessage> = z.object({
   id: count,
   request: z.union([
-    z.object({ kind: z.enum(["log", "readConfiguration", "readState", "writeState", "confirmLock", "listJournal"]) }),
+    z.object({ kind: z.enum(["log", "readConfiguration", "readState", "confirmLock", "listJournal"]) }),
+    z.object({ kind: z.literal("writeState"), onlyMoves: z.boolean().optional() }),
     z.object({ kind: z.literal("readMarks") }),
     z.object({
       kind: z.literal("readOutputs"),

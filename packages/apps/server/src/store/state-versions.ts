@@ -21,6 +21,12 @@ export interface StateVersion {
   readonly size: number;
   readonly resourceCount: number;
   readonly restoredFrom: string | null;
+  /** The serial of that version, which may have been deleted since. */
+  readonly restoredSerial: number | null;
+  /** Its writer has lost no object, so one that has left its address has moved. */
+  readonly onlyMoves: boolean;
+  /** The action of the API by which a person has settled a notice, and so stored this version. */
+  readonly settlement: string | null;
   /** See secret-spans.ts. */
   readonly secretSpans: readonly number[];
   /** As much of the state as shows which tool has written it. A version that is not current may lack it. */
@@ -39,7 +45,7 @@ export interface SealedState
 
 /** Who stores a version, and why. */
 export type StateAuthorship = Pick<StateVersion, "workspaceId" | "createdBy"> &
-  Partial<Pick<StateVersion, "runId" | "isForced" | "restoredFrom">>;
+  Partial<Pick<StateVersion, "runId" | "isForced" | "restoredFrom" | "restoredSerial" | "onlyMoves" | "settlement">>;
 
 const selected = [
   "id",
@@ -52,6 +58,9 @@ const selected = [
   "size",
   "resourceCount",
   "restoredFrom",
+  "restoredSerial",
+  "onlyMoves",
+  "settlement",
   "secretSpans",
   "writerExcerpt",
   "createdBy",
@@ -76,7 +85,16 @@ export async function listStateVersions(
   return { ...page, items, total: await countRows(source) };
 }
 
-export function versionBefore(store: Store, { id, workspaceId }: StateVersion): Promise<StateVersion | undefined> {
+export async function versionBefore(store: Store, version: StateVersion): Promise<StateVersion | undefined> {
+  return (await versionsBefore(store, version, 1))[0];
+}
+
+/** Newest first. */
+export function versionsBefore(
+  store: Store,
+  { id, workspaceId }: StateVersion,
+  most: number,
+): Promise<readonly StateVersion[]> {
   // A `Date` lacks the microseconds.
   const time = store.query.selectFrom("stateVersions").select("createdAt").where("id", "=", id);
   return store.query
@@ -86,8 +104,8 @@ export function versionBefore(store: Store, { id, workspaceId }: StateVersion): 
     .where("content", "is not", null)
     .where("createdAt", "<", time)
     .orderBy("createdAt", "desc")
-    .limit(1)
-    .executeTakeFirst();
+    .limit(most)
+    .execute();
 }
 
 export async function readState(store: Store, id: string | null): Promise<Buffer | undefined> {

@@ -100,6 +100,7 @@ const table = `
   read   workspace     GET /app/:organization/:workspace/states/:version
   read   workspace     GET /app/:organization/:workspace/states/:version/changes
   read   workspace     GET /app/:organization/:workspace/resources/history
+  read   workspace     GET /app/:organization/:workspace/resources/removed
   read   workspace     GET /app/:organization/:workspace/runs/:run/state-writes
   read   workspace     GET /app/:organization/:workspace/dependencies
   read   workspace     GET /app/:organization/:workspace/variables

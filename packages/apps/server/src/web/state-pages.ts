@@ -1,4 +1,4 @@
-import { noContents, type StateContents, type StateViewer } from "@landform/plan/state-view";
+import type { StateContents, StateViewer } from "@landform/plan/state-view";
 import { html } from "hono/html";
 import { sendState } from "../api/state-routes.js";
 import { inStateVersion, inWorkspace } from "../http/finders.js";
@@ -6,14 +6,22 @@ import { pageRequest } from "../http/input.js";
 import { matchesSearch, notFound, type Route, route } from "../http/route.js";
 import { may } from "../security/access.js";
 import type { Page } from "../store/pages.js";
-import { findStateVersion, listStateVersions, type StateVersion, versionBefore } from "../store/state-versions.js";
+import {
+  findStateVersion,
+  listStateVersions,
+  type StateVersion,
+  versionBefore,
+  versionsBefore,
+} from "../store/state-versions.js";
 import { type Choice, select } from "./api-forms.js";
 import { workspacePath } from "./describe.js";
 import { ago, badge, type Html, pager, table, time } from "./layout.js";
 import { historyPage, historyPath } from "./state/history-page.js";
-import { changeEntry, notesOn, notesOnChanges, valueList } from "./state/show-values.js";
+import { removedPage } from "./state/removed-page.js";
+import { addressFilter, changeEntry, notesOn, notesOnChanges, valueList } from "./state/show-values.js";
 import { loadAuthors, restoreButton, versionTitle } from "./state/version-facts.js";
-import { changesBetween, viewVersions } from "./state/view-versions.js";
+import { openVersions } from "./state/view-versions.js";
+import { differencesBetween } from "./state/walk-versions.js";
 import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
 
 type VersionPageRequest = WorkspacePageRequest & { readonly version: StateVersion };
@@ -22,16 +30,13 @@ const base = "/app/:organization/:workspace";
 
 export const statePages: readonly Route[] = [
   route(`GET ${base}/outputs`, "read-outputs", inWorkspace, async (request) =>
-    sendTab(request, "Outputs", await viewStates(request, [], outputList)),
+    sendTab(request, "Outputs", await viewCurrent(request, outputList)),
   ),
   route(`GET ${base}/resources`, "read-state", inWorkspace, async (request) =>
-    sendTab(
-      request,
-      "Resources",
-      await viewStates(request, [], (viewer, state) => resourceList(request, viewer, state)),
-    ),
+    sendTab(request, "Resources", await viewCurrent(request, (viewer, state) => resourceList(request, viewer, state))),
   ),
   historyPage,
+  removedPage,
   route(`GET ${base}/states`, "read-state-history", inWorkspace, async (request) => {
     const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
     const authors = await loadAuthors(request, page.items);
@@ -47,17 +52,15 @@ export const statePages: readonly Route[] = [
   route(`GET ${base}/states/:version/changes`, "read-state-history", inStateVersion, showChanges),
 ];
 
-/** `show` gets the versions with the given IDs, and then the current one. An undefined ID stands for an empty state. */
-async function viewStates(
+const unreadable = html`<p class="empty">The server cannot read this state, because it is encrypted or has an old format.</p>`;
+
+async function viewCurrent(
   request: WorkspacePageRequest,
-  ids: readonly (string | undefined)[],
-  show: (viewer: StateViewer, ...versions: StateContents[]) => Html,
+  show: (viewer: StateViewer, state: StateContents) => Html,
 ): Promise<Html> {
-  const all = [...ids, request.workspace.stateVersionId];
-  const { viewer, contents } = await viewVersions(request, ids);
-  if ((ids.length > 0 ? ids : all).some((id) => contents.get(id) === undefined))
-    return html`<p class="empty">The server cannot read this state, because it is encrypted or has an old format.</p>`;
-  return show(viewer, ...all.map((id) => contents.get(id) ?? noContents));
+  const versions = await openVersions(request);
+  const state = await versions.read(request.workspace.stateVersionId);
+  return state === undefined ? unreadable : show(versions.viewer([]), state);
 }
 
 function pageOf<Item>(request: WorkspacePageRequest, all: readonly Item[]): Page<Item> {
@@ -75,14 +78,19 @@ function outputList(viewer: StateViewer, { entries }: StateContents): Html {
 
 function resourceList(request: WorkspacePageRequest, viewer: StateViewer, state: StateContents): Html {
   const objects = [...state.entries.values()].filter((entry) => entry.kind !== "output");
-  if (objects.length === 0) return html`<p class="empty">The state has no resources.</p>`;
+  const mayReadHistory = may(request.token, "read-state-history", request);
+  const query = new URLSearchParams({ q: request.http.req.query("q") ?? "" }).toString();
+  const removed =
+    mayReadHistory &&
+    request.workspace.stateVersionId !== null &&
+    html`<a href="${workspacePath(request.workspace)}/resources/removed?${query}">Removed resources</a>`;
+  if (objects.length === 0) return html`<p class="empty">The state has no resources. ${removed}</p>`;
   const found = objects
     .filter((object) => matchesSearch(request, viewer.address(object)))
     .sort((a, b) => Number(a.kind === "data") - Number(b.kind === "data"));
   const page = pageOf(request, found);
   // OpenTofu does not mark the sensitive attributes of a data source.
   const shown = page.items.map((object) => ({ object, values: object.kind === "data" ? [] : viewer.values(object) }));
-  const mayReadHistory = may(request.token, "read-state-history", request);
   const entries = shown.map(({ object, values }) => {
     const address = viewer.address(object);
     const history =
@@ -95,28 +103,21 @@ function resourceList(request: WorkspacePageRequest, viewer: StateViewer, state:
     return html`<details><summary><code>${address}</code> ${object.isTainted && badge("bad", "Tainted")}
       <span class="aside">${id}</span><span class="muted">${object.provider.namespace}/${object.provider.type}</span>${history}</summary>${content}</details>`;
   });
-  return html`<form class="row filters" role="search">
-      <input type="search" name="q" value="${request.http.req.query("q")}" placeholder="Search by address" aria-label="Address"><button>Filter</button>
-    </form>
+  return html`${addressFilter(request, removed)}
     ${entries.length > 0 ? html`<div class="entries">${entries}</div>` : html`<p class="empty">No address matches.</p>`}
     ${pager(request, page)}${notesOn(shown.flatMap(({ values }) => values))}`;
 }
 
 async function showChanges(request: VersionPageRequest): Promise<Response> {
-  const { database, workspace, version } = request;
+  const { database, http, workspace, version } = request;
   const from = await earlierVersion(request);
-  const recent = (await listStateVersions(database, workspace.id, { number: 1, size: 100 })).items;
-  const choices = [...new Map([...recent, ...(from ? [from] : [])].map((each) => [each.id, each])).values()]
-    .filter(({ id }) => id !== version.id)
-    .map(({ id, serial, createdAt }): Choice => [id, `Serial ${serial} of ${createdAt.toISOString().slice(0, 10)}`]);
-  const changes = await viewStates(request, [from?.id, version.id], (viewer, before, after) => {
-    const all = changesBetween(viewer, before, after);
-    if (all.length === 0) return html`<p class="empty">The two versions have the same objects and outputs.</p>`;
-    const page = pageOf(request, all);
-    const shown = page.items.map((change) => ({ change, values: change.values() }));
-    const notes = notesOnChanges(shown.flatMap(({ values }) => values));
-    return html`<div class="entries">${shown.map(({ change, values }) => changeEntry(change, values))}</div>${pager(request, page)}${notes}`;
-  });
+  if (from !== undefined && from.createdAt > version.createdAt)
+    return http.redirect(`${workspacePath(workspace)}/states/${from.id}/changes?from=${version.id}`);
+  const earlier = [...(await versionsBefore(database, version, 100)), ...(from ? [from] : [])];
+  const choices = [...new Map(earlier.map((each) => [each.id, each])).values()].map(
+    ({ id, serial, createdAt }): Choice => [id, `Serial ${serial} of ${createdAt.toISOString().slice(0, 10)}`],
+  );
+  const changes = await changeList(request, from);
   const author = (await loadAuthors(request, [version])).get(version.id);
   const body = html`<div class="version">
       <span>${versionTitle(request, version)} · ${author} · ${time(version.createdAt)}</span>
@@ -126,6 +127,17 @@ async function showChanges(request: VersionPageRequest): Promise<Response> {
       ${select("from", from ? choices : [["", "The empty state"], ...choices], from?.id, "Earlier version")}<button>Compare</button>
     </form>${changes}`;
   return sendTab(request, "States", body);
+}
+
+async function changeList(request: VersionPageRequest, from: StateVersion | undefined): Promise<Html> {
+  const versions = await openVersions(request);
+  const all = await differencesBetween(versions, from, request.version);
+  if (all === undefined) return unreadable;
+  if (all.length === 0) return html`<p class="empty">The two versions have the same objects and outputs.</p>`;
+  const [page, viewer] = [pageOf(request, all), versions.viewer([], all)];
+  const shown = page.items.map((each) => viewer.change(each)).map((change) => ({ change, values: change.values() }));
+  const notes = notesOnChanges(shown.flatMap(({ values }) => values));
+  return html`<div class="entries">${shown.map(({ change, values }) => changeEntry(change, values))}</div>${pager(request, page)}${notes}`;
 }
 
 /** The one that the query names, or else the one before. */

@@ -11,6 +11,17 @@ export function withMoves(differences: readonly Difference[]): readonly Differen
   return pairedBy(typeAndId, pairedBy(valueText, differences));
 }
 
+/** The addresses that moves connect. */
+export function aliasesIn(differences: readonly Difference[]): ReadonlyMap<string, ReadonlySet<string>> {
+  const aliases = new Map<string, ReadonlySet<string>>();
+  for (const { entry, previousAddress } of differences) {
+    if (previousAddress === undefined) continue;
+    const all = new Set([entry.address, previousAddress].flatMap((each) => [...(aliases.get(each) ?? [each])]));
+    for (const address of all) aliases.set(address, all);
+  }
+  return aliases;
+}
+
 /** Objects that share a key with others stay unpaired. */
 function pairedBy(keyOf: (entry: StateEntry) => string | undefined, all: readonly Difference[]): readonly Difference[] {
   const objectsThatWere = (action: Difference["action"]) =>

@@ -1,10 +1,10 @@
 import { compareStates, type Difference, noContents, withMoves } from "@landform/plan/state-view";
-import type { ReadVersion, VersionReader } from "./version-reader.js";
+import type { ReadVersion, VersionSource } from "./version-reader.js";
 import { onlyMoves } from "./walk-history.js";
 
 /** The differences of two readable versions. They include moves if each write in between is known to have deleted nothing. */
 export async function compareVersions(
-  reader: VersionReader,
+  reader: Pick<VersionSource, "history">,
   from: ReadVersion | undefined,
   to: ReadVersion,
 ): Promise<readonly Difference[]> {
@@ -15,7 +15,11 @@ export async function compareVersions(
 }
 
 /** False too if either is a file of the user's, or the history cannot be read. */
-async function onlyMovesBetween({ history }: VersionReader, from: ReadVersion, to: ReadVersion): Promise<boolean> {
+async function onlyMovesBetween(
+  { history }: Pick<VersionSource, "history">,
+  from: ReadVersion,
+  to: ReadVersion,
+): Promise<boolean> {
   let isBetween = to.id === "current";
   for await (const listed of history.entries()) {
     if (listed.kind !== "done") return false;

@@ -4,6 +4,7 @@ import { type IsNewlyMarked, markedByCode } from "@landform/analysis";
 import { valueToJson } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
 import {
+  aliasesIn,
   type Difference,
   type KnownSecrets,
   placesMatching,
@@ -70,17 +71,6 @@ export async function knownSecrets(reader: VersionReader, providers: readonly Pr
       );
     },
   };
-}
-
-/** The addresses that moves connect. */
-function aliasesIn(differences: readonly Difference[]): NonNullable<KnownSecrets["aliases"]> {
-  const aliases = new Map<string, ReadonlySet<string>>();
-  for (const { entry, previousAddress } of differences) {
-    if (previousAddress === undefined) continue;
-    const all = new Set([entry.address, previousAddress].flatMap((each) => [...(aliases.get(each) ?? [each])]));
-    for (const address of all) aliases.set(address, all);
-  }
-  return aliases;
 }
 
 function remoteSecrets({ stateReads }: Project): readonly unknown[] {

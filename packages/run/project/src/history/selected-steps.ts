@@ -7,6 +7,7 @@ import {
 } from "@landform/plan/state-view";
 import { type HistoryResult, historyProblem } from "@landform/state";
 import { knownSecrets } from "./known-secrets.js";
+import { ObjectTrail } from "./object-trail.js";
 import type { ReadVersion, VersionReader } from "./version-reader.js";
 import type { Step } from "./walk-history.js";
 
@@ -24,9 +25,7 @@ type BareDifference = Omit<Difference, "entry" | "from" | "to"> & { readonly add
  */
 export class SelectedSteps {
   readonly #reader: VersionReader;
-  readonly #isSelected: (entry: StateEntry) => boolean;
-  /** The addresses that selected objects had before the steps so far. */
-  readonly #followed = new Set<string>();
+  readonly #trail: ObjectTrail;
   readonly #steps: (Omit<Step, "differences"> & { readonly differences: readonly BareDifference[] | undefined })[] = [];
   /** By the ID of the version. */
   readonly #excerpts = new Map<string, Excerpt>();
@@ -34,20 +33,22 @@ export class SelectedSteps {
 
   constructor(reader: VersionReader, isSelected: (entry: StateEntry) => boolean) {
     this.#reader = reader;
-    this.#isSelected = isSelected;
+    this.#trail = new ObjectTrail(({ entry, from, previousAddress }) => {
+      const earlier = previousAddress === undefined ? undefined : from.entries.get(previousAddress);
+      return isSelected(entry) || (earlier !== undefined && isSelected(earlier));
+    });
   }
 
   /** Call with each step, newest first. */
   async add(step: Step): Promise<void> {
     const { version, previous } = step;
-    const selected = step.differences?.filter((each) => this.#selects(each));
+    const selected = step.differences && this.#trail.select(step.differences);
     if (selected?.length === 0) return;
     const differences = selected?.map(({ entry, from: _, to: __, ...rest }) => ({ ...rest, address: entry.address }));
     this.#steps.push(
       structuredClone({ ...step, version: bare(version), previous: previous && bare(previous), differences }),
     );
     if (selected === undefined) return;
-    this.#follow(selected);
     this.#maker ??= new VersionExcerpts(this.#reader.current.contents, await knownSecrets(this.#reader, []));
     for (const { entry, previousAddress } of selected) {
       this.#maker.show(entry.address);
@@ -78,23 +79,6 @@ export class SelectedSteps {
       return { ...step, differences };
     });
     return { kind: "done", value };
-  }
-
-  #selects({ entry, from, previousAddress }: Difference): boolean {
-    const earlier = previousAddress === undefined ? undefined : from.entries.get(previousAddress);
-    return (
-      this.#followed.has(entry.address) ||
-      this.#isSelected(entry) ||
-      (earlier !== undefined && this.#isSelected(earlier))
-    );
-  }
-
-  /** Before an object was added at an address or moved there, that address belonged to another one. */
-  #follow(selected: readonly Difference[]): void {
-    const oldAddresses = selected.flatMap(({ previousAddress }) => previousAddress ?? []);
-    for (const { entry, action } of selected)
-      if (action === "added" || action === "moved") this.#followed.delete(entry.address);
-    for (const address of oldAddresses) this.#followed.add(structuredClone(address));
   }
 
   #keep(version: ReadVersion): void {

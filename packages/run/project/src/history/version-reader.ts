@@ -30,8 +30,14 @@ export interface Uninitialized {
   readonly onHidden: () => void;
 }
 
+/** What comparing versions needs. A server has this without a project. */
+export interface VersionSource {
+  readonly history: Pick<StateHistory, "entries">;
+  read(version: StoredVersion): Promise<HistoryResult<ReadVersion | undefined>>;
+}
+
 /** Reads the versions of one state, and counts the work for a display of progress. */
-export class VersionReader {
+export class VersionReader implements VersionSource {
   readonly project: Project;
   readonly session: StateSession;
   readonly history: StateHistory;

@@ -1,7 +1,7 @@
 import { compareStates, type Difference, noContents, withMoves } from "@landform/plan/state-view";
 import type { HistoryEntry, HistoryResult, StoredVersion } from "@landform/state";
 import { creditRecovery, isRecovery, joinRecovery, splitRecovery } from "./recovered-writes.js";
-import type { ReadVersion, VersionReader } from "./version-reader.js";
+import type { ReadVersion, VersionSource } from "./version-reader.js";
 
 export interface Limit {
   readonly entries: number;
@@ -28,7 +28,7 @@ export interface Step extends ReadWrite {
 }
 
 /** The writes within `limit`, newest first. Without `since`, there is at least one. */
-export async function* walkHistory(reader: VersionReader, limit: Limit): AsyncIterable<HistoryResult<Step>> {
+export async function* walkHistory(reader: VersionSource, limit: Limit): AsyncIterable<HistoryResult<Step>> {
   let later: ReadWrite | undefined;
   let [entries, bytes] = [0, 0];
   for await (const listed of reader.history.entries(limit.since)) {
@@ -70,7 +70,7 @@ function isSince({ time, notBefore, isDeletion }: StoredVersion, since: Date): b
   return isDeletion === true || (notBefore !== undefined && notBefore >= since);
 }
 
-async function readListed(reader: VersionReader, version: StoredVersion): Promise<HistoryResult<ReadVersion>> {
+async function readListed(reader: VersionSource, version: StoredVersion): Promise<HistoryResult<ReadVersion>> {
   const read = await reader.read(version);
   if (read.kind !== "done") return read;
   return {

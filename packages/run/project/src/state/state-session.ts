@@ -39,7 +39,7 @@ import { type ApplyRecorder, type MarkedFile, SessionMarks } from "./session-mar
 import { openSessionParts, type SessionParts } from "./session-parts.js";
 import { type FinalWrite, SnapshotWriter } from "./snapshot-writer.js";
 import { readOnlyOptions, type StateOptions } from "./state-options.js";
-import { countObjects, jobOfLock, noteOf, type Writer, withNotes } from "./writer.js";
+import { countObjects, jobOfLock, noteOf, type Writer, withMoveReports, withNotes } from "./writer.js";
 
 export interface ExpectedWork {
   /** A provider will be asked to create, update or delete an object, which needs a journal. */
@@ -82,7 +82,8 @@ export class StateSession {
 
   private constructor(parts: SessionParts, notices: Diagnostic[]) {
     const { project, options, settings, encryption, target, writer } = parts;
-    const store = withNotes(parts.store, () => writer && noteOf(writer, this.#lock?.id, this.#deletesNothing));
+    const noted = withNotes(parts.store, () => writer && noteOf(writer, this.#lock?.id, this.#deletesNothing));
+    const store = withMoveReports(noted, () => this.#deletesNothing ?? options.intent?.command === "state mv");
     const { dialect, log } = project;
     this.#parts = parts;
     this.writer = writer;

@@ -32,7 +32,8 @@ export async function findWriter(
   store: StateStore,
   intent: WriteIntent | undefined,
 ): Promise<Writer | undefined> {
-  if (intent === undefined || store.notePlace === undefined || (await declinesRecovery(project))) return undefined;
+  const keepsNotes = store.notePlace === "metadata" || store.notePlace === "lock";
+  if (intent === undefined || !keepsNotes || (await declinesRecovery(project))) return undefined;
   const { command, planned } = intent;
   const { id, who: user } = newLockInfo(command, project.dialect);
   const job = findCiJob(project.env);
@@ -56,6 +57,15 @@ export function withNotes(store: StateStore, note: () => string | undefined): St
   return overrideStore(store, {
     write: (snapshot, details) =>
       store.write(snapshot, details && { ...details, note: (details.note ?? note()) || undefined }),
+  });
+}
+
+/** `store`, whose writes tell a server that they have lost no object. A recovery, which has a note, is another run's work. */
+export function withMoveReports(store: StateStore, onlyMoves: () => boolean): StateStore {
+  if (store.notePlace !== "server") return store;
+  return overrideStore(store, {
+    write: (snapshot, details) =>
+      store.write(snapshot, details && { ...details, onlyMoves: details.note === undefined && onlyMoves() }),
   });
 }
 

@@ -1,16 +1,17 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import {
   decodeNote,
+  foldByRun,
   type HistoryProblem,
   type HistoryResult,
   type StateHistory,
   type StoredVersion,
+  type Write,
 } from "@landform/state";
 import { done } from "../object-storage/storage.js";
 import type { BucketResult, ObjectVersion, VersionedBucket } from "../object-storage/versioned-bucket.js";
 import { deletionBetween, deletionOfMarker, lacksVersionsBetween } from "./deletions.js";
 import { describeSoftDeleted, explain, explainListing, softDeletedProblem } from "./explain-problems.js";
-import { foldByRun, type Write } from "./fold-by-run.js";
 import { authorOfLock, mayWrite } from "./lock-author.js";
 import { OldLocks } from "./old-locks.js";
 import { type Head, readHead } from "./version-head.js";

@@ -1,11 +1,12 @@
 import {
+  foldByRun,
   type HistoryProblem,
   type HistoryResult,
   historyProblem,
   type StateHistory,
   type StoredVersion,
+  type Write,
 } from "@landform/state";
-import { foldByRun, type Write } from "../history/fold-by-run.js";
 import { memberAt } from "../json-document.js";
 import { type ApiResource, textOf } from "./json-api.js";
 import { downloadVersion, findVersion, versionFilter } from "./state-versions.js";
@@ -45,7 +46,12 @@ export function tfeHistory(workspace: ApiResource, connection: TfeConnection): S
     const user = await userOf(version);
     const commit = textOf(version, "vcs-commit-sha") || undefined;
     const author = user === "" ? undefined : ({ source: "server", user, commit, run } as const);
-    return { version: storedVersion(version), run, author };
+    return {
+      version: storedVersion(version),
+      run,
+      author,
+      ...(version.attributes["only-moves"] === true && { deletesNothing: true }),
+    };
   }
 
   return {

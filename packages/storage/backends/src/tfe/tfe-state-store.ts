@@ -30,6 +30,7 @@ export class TfeStateStore implements StateStore {
   readonly sideObjects?: SideObjects;
   readonly versions: StateVersions;
   readonly history: StateHistory;
+  readonly notePlace?: "server";
   snapshotIntervalMs = 0;
   readonly #workspace: ApiResource;
   readonly #connection: TfeConnection;
@@ -45,6 +46,7 @@ export class TfeStateStore implements StateStore {
     this.history = tfeHistory(workspace, connection);
     if (memberAt(workspace.attributes, "has-journal") === true)
       this.sideObjects = serverJournal(connection.client, workspace.id);
+    if (memberAt(workspace.attributes, "records-moves") === true) this.notePlace = "server";
     // Within a run on the server, the `remote` backend stores only the final state.
     if (connection.settings.type !== "cloud" && connection.context.env.TFE_RUN_ID)
       this.snapshotIntervalMs = Number.POSITIVE_INFINITY;
@@ -85,7 +87,8 @@ export class TfeStateStore implements StateStore {
     return diagnostics;
   }
 
-  async #write(snapshot: Uint8Array, { file, isForced, isEncrypted }: SnapshotDetails): Promise<readonly Diagnostic[]> {
+  async #write(snapshot: Uint8Array, details: SnapshotDetails): Promise<readonly Diagnostic[]> {
+    const { file, isForced, isEncrypted, onlyMoves } = details;
     const { context, settings } = this.#connection;
     // The JSON documents would reveal what the encryption hides.
     const json = isEncrypted ? undefined : await context.stateJson?.(file.state, settings.type === "cloud");
@@ -95,6 +98,7 @@ export class TfeStateStore implements StateStore {
       serial: file.serial,
       md5: createHash("md5").update(snapshot).digest("hex"),
       "json-state-outputs": base64(json?.outputs ?? "{}"),
+      ...(onlyMoves === true && { "only-moves": true }),
     };
     const pending = await this.#createVersion(attributes);
     if (!isTfeError(pending)) return this.#upload(pending, snapshot, json?.state);

@@ -47,7 +47,7 @@ export interface HistoryEntry {
   /** Newest first. The state before the entry is the first version of the next entry. */
   readonly versions: readonly [StoredVersion, ...StoredVersion[]];
   readonly author?: Author | undefined;
-  /** The run's note says that no object has left the state, so one that has left its address has moved. */
+  /** The run's note or the server says that no object has left the state, so one that has left its address has moved. */
   readonly deletesNothing?: boolean | undefined;
   /** Why the author could not be looked up. Many entries may share one warning. */
   readonly warning?: Diagnostic | undefined;

@@ -11,7 +11,9 @@ import { findStateVersion, type StateVersion, versionBefore } from "../../store/
 import { workspacePath } from "../describe.js";
 import { ago, type Html } from "../layout.js";
 import { changeBadges, taintBadges } from "../state/change-badges.js";
-import { changesBetween, viewVersions } from "../state/view-versions.js";
+import { changedAddress } from "../state/show-values.js";
+import { openVersions } from "../state/view-versions.js";
+import { differencesBetween } from "../state/walk-versions.js";
 import type { RunPageRequest } from "../workspace-frame.js";
 import { sendPart } from "./send-part.js";
 
@@ -41,13 +43,22 @@ async function writeList(request: RunPageRequest): Promise<Html> {
   const found = approved && (await writesSinceApproval(database, run, approved.runId, most.writes));
   if (!found?.total) return html`<p>The server knows of no write between the last approval and this run.</p>`;
   const writes = await findWrites(database, found.ids);
-  const ids = writes.filter(({ isRead }) => isRead).flatMap(({ version, before }) => [version.id, before?.id]);
-  const { viewer, contents } = await viewVersions(request, ids);
-  const entries = writes.map(({ version, before, isRead }) => {
-    const [from, to] = [contents.get(before?.id), contents.get(version.id)];
+  const versions = await openVersions(request);
+  const compared = await Array.fromAsync(writes, ({ version, before, isRead }) =>
+    isRead ? differencesBetween(versions, before, version) : undefined,
+  );
+  const viewer = versions.viewer(
+    [],
+    compared.flatMap((differences) => differences ?? []),
+  );
+  const entries = writes.map(({ version, isRead }, index) => {
     const unreadable = "The server cannot read this state, because it is encrypted or has an old format.";
-    const changes = from && to ? addressList(changesBetween(viewer, from, to)) : note(unreadable);
-    return writeEntry(request, version, isRead ? changes : note("The states are too large to compare here."));
+    const changes = compared[index]?.map((difference) => viewer.change(difference));
+    return writeEntry(
+      request,
+      version,
+      changes ? addressList(changes) : note(isRead ? unreadable : "The states are too large to compare here."),
+    );
   });
   const rest = html`These are the last ${writes.length} of <a href="${workspacePath(workspace)}/states">its versions</a>.`;
   return html`<p><b>The state was written ${found.total === 1 ? "once" : `${found.total} times`}</b> without a run.
@@ -76,8 +87,9 @@ async function findWrites(store: Store, ids: readonly string[]): Promise<readonl
 }
 
 function writeEntry({ workspace }: RunPageRequest, version: StateVersion, content: Html): Html {
-  const { id, serial, createdBy, createdAt, restoredFrom } = version;
-  const verb = restoredFrom === null ? "wrote" : "restored an earlier state as";
+  const { id, serial, createdBy, createdAt, restoredFrom, restoredSerial } = version;
+  const source = restoredSerial === null ? "an earlier state" : `serial ${restoredSerial}`;
+  const verb = restoredFrom === null ? "wrote" : `restored ${source} as`;
   return html`<details open><summary class="entry"><span><b>${createdBy}</b> ${verb} serial ${serial} · ${ago(createdAt)}</span>
     <a href="${workspacePath(workspace)}/states/${id}/changes">Details</a></summary>${content}</details>`;
 }
@@ -87,8 +99,8 @@ function addressList(changes: readonly EntryChange[]): Html {
   const items = changes
     .slice(0, most.addressesOfWrite)
     .map(
-      ({ address, action, taint }) =>
-        html`<li><code>${address}</code> ${taint ? taintBadges[taint] : changeBadges[action]}</li>`,
+      (change) =>
+        html`<li>${changedAddress(change)} ${change.taint ? taintBadges[change.taint] : changeBadges[change.action]}</li>`,
     );
   const more = changes.length - items.length;
   return html`<ul>${items}${more > 0 && html`<li class="help">and ${more} more</li>`}</ul>`;

@@ -1,13 +1,26 @@
 import { type EntryChange, hidingNotes, type ShownValue, type ValueChange } from "@landform/plan/state-view";
 import { html } from "hono/html";
+import type { IncomingRequest } from "../../http/route.js";
 import { badge, type Html } from "../layout.js";
 import { changeBadges, taintBadges } from "./change-badges.js";
 
-export function changeEntry({ address, action, taint, provider }: EntryChange, values: readonly ValueChange[]): Html {
-  const rows = values.map((change) => html`<dt>${change.path || "value"}</dt><dd>${valueChange(change)}</dd>`);
+/** The search field above a list of objects, with `link` beside it. */
+export function addressFilter({ http }: IncomingRequest, link?: Html | false): Html {
+  return html`<form class="row filters" role="search">
+    <input type="search" name="q" value="${http.req.query("q")}" placeholder="Search by address" aria-label="Address"><button>Filter</button>${link}
+  </form>`;
+}
+
+export function changedAddress({ address, previousAddress }: EntryChange): Html {
+  return html`<span><code>${address}</code>${previousAddress && html` from <code>${previousAddress}</code>`}</span>`;
+}
+
+export function changeEntry(change: EntryChange, values: readonly ValueChange[]): Html {
+  const { action, taint, provider } = change;
+  const rows = values.map((value) => html`<dt>${value.path || "value"}</dt><dd>${valueChange(value)}</dd>`);
   if (provider) rows.unshift(html`<dt>Provider</dt><dd><del>${provider.before}</del><ins>${provider.after}</ins></dd>`);
-  const isOpen = action === "changed" || rows.length === 1;
-  return html`<details ${isOpen && "open"}><summary>${changeBadges[action]} <code>${address}</code> ${taint && taintBadges[taint]}</summary>
+  const isOpen = action === "changed" || action === "moved" || rows.length === 1;
+  return html`<details ${isOpen && "open"}><summary>${changeBadges[action]} ${changedAddress(change)} ${taint && taintBadges[taint]}</summary>
     ${rows.length > 0 && html`<dl>${rows}</dl>`}</details>`;
 }
 

@@ -9,9 +9,15 @@ import { badge, type Html } from "../layout.js";
 import { loadWording, triggerMessagesOf } from "../wording.js";
 import type { WorkspacePageRequest } from "../workspace-frame.js";
 
-export function versionTitle({ workspace }: WorkspacePageRequest, { id, serial, restoredFrom }: StateVersion): Html {
-  const isCurrent = id === workspace.stateVersionId;
-  return html`<b>Serial ${serial}</b> ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`;
+export function versionTitle({ workspace }: WorkspacePageRequest, version: StateVersion): Html {
+  const [isCurrent, label] = [version.id === workspace.stateVersionId, labelOf(version)];
+  return html`<b>Serial ${version.serial}</b> ${isCurrent && badge("good", "Current")} ${label && badge("neutral", label)}`;
+}
+
+function labelOf({ restoredFrom, restoredSerial, settlement }: StateVersion): string | false {
+  if (restoredSerial !== null) return `Restored from serial ${restoredSerial}`;
+  if (restoredFrom !== null) return "Restored";
+  return settlement !== null && (settlement === "accept-objects" ? "Objects accepted" : "Interruption dismissed");
 }
 
 /** Who has stored each version, by its ID. A run that no person has started has its title, which names its cause. */

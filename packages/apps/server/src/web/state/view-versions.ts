@@ -1,9 +1,9 @@
 import { dialects } from "@landform/dialect";
-import type { MarksRecord } from "@landform/plan/marks";
 import {
-  compareStates,
+  aliasesIn,
   contentsOf,
-  type EntryChange,
+  type Difference,
+  type KnownSecrets,
   noContents,
   type StateContents,
   StateViewer,
@@ -20,58 +20,68 @@ import { findStateVersion, readState } from "../../store/state-versions.js";
 import { readMarks } from "../../store/stored-marks.js";
 import type { Workspace } from "../../store/workspaces.js";
 
-export interface ViewedVersions {
-  /** It hides the secrets of all the versions. */
-  readonly viewer: StateViewer;
-  /** By ID. Undefined for a version that the server cannot read. */
-  readonly contents: ReadonlyMap<string | null | undefined, StateContents | undefined>;
+/** The versions of one workspace's state, for one request. Each is read once. */
+export interface Versions {
+  readonly database: Store;
+  /** Empty if the server cannot read it. */
+  readonly current: StateContents;
+  /** Undefined for a version that is encrypted or has an unknown form. An undefined ID stands for an empty state. */
+  read(id: string | null | undefined): Promise<StateContents | undefined>;
+  /** It hides the secrets of the current version and the `shown` ones, and follows the moves among `differences`. */
+  viewer(shown: readonly StateContents[], differences?: readonly Difference[]): StateViewer;
 }
 
-/** Read the versions with the given IDs, and the current one. An undefined ID stands for an empty state. */
-export async function viewVersions(
-  { database, workspace }: { readonly database: Store; readonly workspace: Workspace },
-  ids: readonly (string | undefined)[],
-): Promise<ViewedVersions> {
-  const contents = new Map<string | null | undefined, StateContents | undefined>();
+export async function openVersions({
+  database,
+  workspace,
+}: {
+  readonly database: Store;
+  readonly workspace: Workspace;
+}): Promise<Versions> {
   const marks = await readMarks(database, workspace.id);
-  const upstream = await upstreamOutputs(database, workspace);
-  const variables = (await effectiveVariables(database, workspace)).filter(({ isSensitive }) => isSensitive);
-  // These reach a configuration without a mark.
-  const values: unknown[] = [
-    ...variables.flatMap(secretsIn),
-    ...upstream.flatMap((outputs) =>
-      Object.values(outputs).flatMap(({ sensitive, value }) => (sensitive ? [value] : [])),
-    ),
-  ];
-  for (const id of new Set([...ids, workspace.stateVersionId])) {
-    const [version, content] = await Promise.all([
-      findStateVersion(database, id ?? null),
-      readState(database, id ?? null),
-    ]);
-    contents.set(id, content === undefined ? noContents : parseContents(content, marks));
-    if (version && content) values.push(...secretsAt(content, version.secretSpans));
-  }
-  const versions = [...contents.values()].map((each) => each ?? noContents);
-  const viewer = new StateViewer(versions, contents.get(workspace.stateVersionId) ?? noContents, {
-    values,
-    earlierValues: await secretsForPages(database, workspace),
+  const known = await knownSecrets(database, workspace);
+  const secrets = new Map<StateContents, readonly string[]>();
+  const cache = new Map<string | null, Promise<StateContents | undefined>>();
+  const load = async (id: string | null): Promise<StateContents | undefined> => {
+    const [version, content] = await Promise.all([findStateVersion(database, id), readState(database, id)]);
+    if (version === undefined || content === undefined) return noContents;
+    // The dialect makes no difference to what pages show.
+    const { value: file } = readStateFile(content, dialects.tofu);
+    const contents = file && contentsOf(file, marks);
+    if (contents) secrets.set(contents, secretsAt(content, version.secretSpans));
+    return contents;
+  };
+  const read: Versions["read"] = (id = null) => cache.getOrInsertComputed(id, load);
+  const current = (await read(workspace.stateVersionId)) ?? noContents;
+  return {
+    database,
+    current,
+    read,
+    viewer(shown, differences = []) {
+      const all = [...new Set([...shown, ...differences.flatMap(({ from, to }) => [from, to]), current])];
+      const values = [...known.values, ...all.flatMap((each) => secrets.get(each) ?? [])];
+      return new StateViewer(all, current, { ...known, values, aliases: aliasesIn(differences) });
+    },
+  };
+}
+
+async function knownSecrets(store: Store, workspace: Workspace): Promise<KnownSecrets> {
+  const upstream = await upstreamOutputs(store, workspace);
+  const variables = (await effectiveVariables(store, workspace)).filter(({ isSensitive }) => isSensitive);
+  return {
+    // These reach a configuration without a mark.
+    values: [
+      ...variables.flatMap(secretsIn),
+      ...upstream.flatMap((outputs) =>
+        Object.values(outputs).flatMap(({ sensitive, value }) => (sensitive ? [value] : [])),
+      ),
+    ],
+    earlierValues: await secretsForPages(store, workspace),
     isPlainRead(_, names) {
       const sources = upstream.filter((outputs) => names.every((name) => Object.hasOwn(outputs, name)));
       return sources.length > 0 && !sources.flatMap(Object.values).some(({ sensitive }) => sensitive);
     },
-  });
-  return { viewer, contents };
-}
-
-/** The objects that differ, and then the outputs. */
-export function changesBetween(viewer: StateViewer, from: StateContents, to: StateContents): readonly EntryChange[] {
-  return compareStates(from, to).map((difference) => viewer.change(difference));
-}
-
-/** Undefined if the state is encrypted, or has an unknown form. The dialect makes no difference to what pages show. */
-export function parseContents(content: Buffer, marks?: MarksRecord): StateContents | undefined {
-  const { value: file } = readStateFile(content, dialects.tofu);
-  return file && contentsOf(file, marks);
+  };
 }
 
 /** The outputs of each state that the workspace reads. */

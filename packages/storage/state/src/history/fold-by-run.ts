@@ -1,4 +1,4 @@
-import type { HistoryEntry, HistoryResult, StoredVersion } from "@landform/state";
+import type { HistoryEntry, HistoryResult, StoredVersion } from "./state-history.js";
 
 /** One version, with the run that wrote it if that is known. */
 export interface Write extends Omit<HistoryEntry, "versions"> {
