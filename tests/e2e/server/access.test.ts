@@ -244,7 +244,7 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       const { name, id } = await newModule();
       return route.includes(":organization") ? name : id;
     },
-    key: () => create("/organizations/default/ssh-keys", { name: "key", value: "unused" }),
+    key: () => create("/organizations/default/ssh-keys", { name: "key", value: "-----BEGIN PRIVATE KEY-----" }),
     host: () =>
       create("/organizations/default/known-hosts", {
         value: "git.test ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIC0gWVU01Rg9ooSou+rSWv50QAj9z6N24orhufIF+xGQ",

@@ -41,6 +41,13 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     ],
     ["PATCH", "WS/relationships/ssh-key", { id: "sshkey-none" }, "has no SSH key"],
     ["POST", "/organizations/default/ssh-keys", { name: "a", value: "ssh-ed25519 AAAAC3" }, "public key"],
+    ["POST", "/organizations/default/ssh-keys", { name: "a", value: "hello" }, "no private key"],
+    [
+      "POST",
+      "/organizations/default/ssh-keys",
+      { name: "a", value: `-----BEGIN OPENSSH PRIVATE KEY-----\n${btoa("openssh-key-v1\0\0\0\0\naes256-ctr")}` },
+      "has a passphrase",
+    ],
     ["PATCH", "WS", { "execution-mode": "local", "agent-pool-id": "apool-none" }, "A pool needs the execution mode"],
     ["PATCH", "WS", { "execution-mode": "agent", "agent-pool-id": "apool-none" }, "has no pool with the ID"],
     ["PATCH", "WS", { "trigger-patterns": ["*.{tf,tofu}"] }, "trigger-patterns"],

@@ -116,7 +116,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
     await submit("Apply to a workspace", { Workspace: "app" });
     await screenshot("variable-set");
     await open("app/variables");
-    expect(await shown("tbody")).toMatch(/key ?Sensitive.*From a set/);
+    expect(await shown("tbody")).toMatch(/key ?Sensitive.*From the set/);
 
     await open("app/access");
     await submit("Give a team access", { Team: "developers", Access: "plan" });

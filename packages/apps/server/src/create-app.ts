@@ -1,5 +1,5 @@
 import type { BlockList } from "node:net";
-import { codeOf, messageOf } from "@landform/diagnostics";
+import { messageOf } from "@landform/diagnostics";
 import { runExtensions, runExtensionsHeader } from "@landform/http";
 import { type Context, Hono } from "hono";
 import { deliveryRoute } from "./api/forge-routes.js";
@@ -7,16 +7,16 @@ import { apiRoutes, protocolRoutes, signedRoutes } from "./api/index.js";
 import { missingRoute } from "./api/missing-features.js";
 import { errorDocument } from "./api/send.js";
 import { type WorkerRequest, workerRoutes } from "./api/worker-routes.js";
-import { type Database, isTransient } from "./database/database.js";
+import type { Database } from "./database/database.js";
 import { type Log, RequestError } from "./errors.js";
 import { accessLog } from "./http/access-log.js";
 import { emptyTrail } from "./http/audit-trail.js";
 import { clientAddress } from "./http/client-address.js";
-import { describeDuplicate } from "./http/describe-duplicate.js";
 import { createMetrics } from "./http/metrics.js";
 import { outlastOutage } from "./http/outlast-outage.js";
 import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
+import { refusalOf } from "./http/refusal.js";
 import { type IncomingRequest, notFound, param, type Route } from "./http/route.js";
 import { signerOf } from "./http/signed-urls.js";
 import type { JobOffers } from "./pools/job-offers.js";
@@ -176,16 +176,4 @@ async function sessionToken(request: IncomingRequest): Promise<Token | undefined
 
 async function tokenById({ database }: IncomingRequest, id: string | undefined): Promise<Token | undefined> {
   return id === undefined ? undefined : findToken(database, id);
-}
-
-function refusalOf(error: unknown): { readonly status: Parameters<ShowError>[1]; readonly message: string } {
-  if (error instanceof RequestError) return error;
-  const code = codeOf(error);
-  if (code === "23505") return { status: 422, message: describeDuplicate(error) };
-  if (code === "23503")
-    return { status: 409, message: "Something that the request refers to has just been deleted or is still in use." };
-  if (code.startsWith("22"))
-    return { status: 422, message: "The request has a value that cannot be stored, such as a NUL character." };
-  if (isTransient(error)) return { status: 503, message: "The database does not answer. Try again in a moment." };
-  return { status: 500, message: "The server failed. Its log has the cause." };
 }

@@ -92,4 +92,5 @@ export function named(name: string | undefined, what: string): string {
 export const displayName = z
   .string()
   .trim()
-  .regex(/^[^\p{C}]{1,90}$/u, "Use up to 90 characters");
+  .min(1, "Give a name")
+  .regex(/^[^\p{C}]{0,90}$/u, "Use up to 90 characters");

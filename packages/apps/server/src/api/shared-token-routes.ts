@@ -103,7 +103,8 @@ async function issue(request: OwnerCall, isPrimary: boolean): Promise<Response> 
       "Such a token would stay valid when yours ends. Use a person's token, or one that may manage teams. POST /account/tokens creates a copy that ends with yours.",
     );
   const { description, "expired-at": expiresAt } = await readResource(request, { attributes, relationships: {} });
-  if (!isPrimary && !description) throw new RequestError(422, "A further token of a team needs a description.");
+  if (!isPrimary && !description)
+    throw new RequestError(422, "Give the token a description, which tells it from the team's other tokens.");
   const replaced = isPrimary ? await primaryToken(request) : undefined;
   const settings = { ...owner, workspaceId: null, isPrimary, description, expiresAt, creatorId: request.token.id };
   const token = await request.database.transaction(async (transaction) => {

@@ -13,7 +13,23 @@ const value = z
   .string()
   .min(1)
   .max(20_000)
-  .refine((text) => !/^\s*(ssh|ecdsa)-\S+ AAAA/.test(text), "This is a public key. Give the private one");
+  .superRefine((text, context) => {
+    const message = keyProblem(text);
+    if (message !== undefined) context.addIssue({ code: "custom", message });
+  });
+
+function keyProblem(text: string): string | undefined {
+  if (/^\s*(ssh|ecdsa)-\S+ AAAA/.test(text)) return "This is a public key. Give the private one";
+  const [, kind, body = ""] = /-----BEGIN ([A-Z ]*)PRIVATE KEY-----(.*)/s.exec(text) ?? [];
+  if (kind === undefined)
+    return 'This is no private key. Give the whole file, with its line "-----BEGIN ... PRIVATE KEY-----"';
+  // OpenSSH's format begins with its name, and then that of the cipher.
+  const isEncrypted =
+    kind === "OPENSSH "
+      ? Buffer.from(body, "base64").toString("latin1", 19, 23) !== "none"
+      : /^ENCRYPTED |Proc-Type: 4,ENCRYPTED/.test(kind + body);
+  return isEncrypted ? 'This key has a passphrase. Remove that from a copy with "ssh-keygen -p -f FILE"' : undefined;
+}
 
 async function ofKey(request: AuthenticatedRequest) {
   const key = await findSshKey(request.database, param(request, "key"));

@@ -174,7 +174,9 @@ async function use(
     ({ organization, projectId }) => organization === set.organization && (set.projectId ?? projectId) === projectId,
   );
   const outside = ids.find((id) => !inside.some((each) => each.id === id));
-  if (outside !== undefined) throw new RequestError(422, `${outside} does not belong to the owner of ${set.name}.`);
+  const owner = set.projectId === null ? set.organization : `The project that owns ${set.name}`;
+  if (outside !== undefined)
+    throw new RequestError(422, `${owner} has no ${column === "workspaceId" ? "workspace" : "project"} ${outside}.`);
   for (const workspace of workspaces) demand(request, "write-variables", { workspace });
   await addUses(store, set, column, ids);
 }

@@ -44,6 +44,7 @@ it("describes the top of a module", async () => {
     ],
     outputs: [{ name: "id", description: "The ID.", isSensitive: false }],
     submodules: ["modules/dns"],
+    invalidFiles: ["broken.tf"],
   });
 });
 

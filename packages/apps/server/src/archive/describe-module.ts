@@ -1,6 +1,6 @@
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { type Block, type Expression, parseConfig, parseJson, partialContentOf } from "@landform/hcl";
 import { decodeText } from "@landform/system";
 import { readArchiveEntries } from "./read-archive.js";
@@ -21,6 +21,8 @@ export interface ModuleDescription {
   readonly outputs: readonly Declaration[];
   /** The directories below `modules/` that have configuration files. */
   readonly submodules: readonly string[];
+  /** The directory's files that have a syntax error. */
+  readonly invalidFiles: readonly string[];
 }
 
 const configurationFile = /\.(tf|tofu)(\.json)?$/;
@@ -34,6 +36,7 @@ const attributes = ["description", "type", "default", "sensitive"].map((name) =>
 export async function describeModule(archive: Buffer, directory: string): Promise<ModuleDescription> {
   const declared = { variable: new Map<string, Declaration>(), output: new Map<string, Declaration>() };
   const submodules = new Set<string>();
+  const invalidFiles: string[] = [];
   let readme = "";
   let room = mostBytes;
   for await (const entry of readArchiveEntries(archive)) {
@@ -49,7 +52,8 @@ export async function describeModule(archive: Buffer, directory: string): Promis
       readme = text;
       continue;
     }
-    const { value: body } = name.endsWith(".json") ? parseJson(text, name) : parseConfig(text, name);
+    const { value: body, diagnostics } = name.endsWith(".json") ? parseJson(text, name) : parseConfig(text, name);
+    if (hasErrors(diagnostics)) invalidFiles.push(name);
     const source = Buffer.from(text);
     for (const block of partialContentOf(body, { attributes: [], blocks }, new DiagnosticList()).content.blocks) {
       const declaration = declarationOf(block, source);
@@ -63,6 +67,7 @@ export async function describeModule(archive: Buffer, directory: string): Promis
     inputs: sorted(declared.variable),
     outputs: sorted(declared.output),
     submodules: [...submodules].sort(),
+    invalidFiles,
   };
 }
 

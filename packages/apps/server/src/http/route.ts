@@ -8,6 +8,7 @@ import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
 import { type AuditTrail, changesOf, formatWarning, membersOf } from "./audit-trail.js";
+import { refusalOf } from "./refusal.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {
@@ -121,7 +122,7 @@ async function audited(
     await end(response.status);
     return response;
   } catch (error) {
-    await end(error instanceof RequestError ? error.status : 500);
+    await end(refusalOf(error).status);
     throw error;
   }
 }

@@ -85,6 +85,8 @@ export async function recordFetch(
 export interface AuditFilter {
   /** The subject or the request must contain one of these. */
   readonly parts?: readonly string[];
+  /** What these tokens have done matches `parts` too. */
+  readonly tokenIds?: readonly string[];
   /** A part of the actor's name, or the ID of their token. */
   readonly actorPart?: string;
   /** A regular expression. */
@@ -119,10 +121,13 @@ export async function listAuditEvents(
 const eb = expressionBuilder<Schema, "auditEvents">();
 
 function conditionsOf(filter: AuditFilter): readonly Expression<SqlBool>[] {
-  const { parts = [], actorPart = "", requestPattern, isDone, from, until, before } = filter;
+  const { parts = [], tokenIds = [], actorPart = "", requestPattern, isDone, from, until, before } = filter;
   return [
     parts.length > 0 &&
-      eb.or(parts.flatMap((part) => [contains(eb.ref("subject"), part), contains(eb.ref("request"), part)])),
+      eb.or([
+        ...parts.flatMap((part) => [contains(eb.ref("subject"), part), contains(eb.ref("request"), part)]),
+        ...tokenIds.map((id) => eb("tokenId", "=", id)),
+      ]),
     actorPart !== "" && eb.or([contains(eb.ref("actor"), actorPart), eb("tokenId", "=", actorPart)]),
     requestPattern !== undefined && eb("request", "~", requestPattern),
     isDone !== undefined && sql<SqlBool>`coalesce(status < 400, false) = ${isDone}`,

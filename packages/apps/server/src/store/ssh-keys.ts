@@ -49,6 +49,13 @@ export async function readSshKey(store: Store, id: string): Promise<string | und
   return row && (await store.keys.open(`ssh key ${id}`, row.value)).toString();
 }
 
+/** The IDs of the workspaces that have the key. */
+export async function workspacesUsingKey({ query }: Store, id: string): Promise<readonly string[]> {
+  return (await query.selectFrom("workspaces").select("id").where("sshKeyId", "=", id).execute()).map(
+    (each) => each.id,
+  );
+}
+
 /** Its workspaces then have no key. */
 export async function deleteSshKey(store: Store, id: string): Promise<void> {
   await store.query.deleteFrom("sshKeys").where("id", "=", id).execute();

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { expressionBuilder, sql } from "kysely";
 import type { Store } from "../database/database.js";
-import { anyOf, now, rowsOf } from "../database/expressions.js";
+import { anyOf, contains, now, rowsOf } from "../database/expressions.js";
 import type { Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
@@ -168,6 +168,19 @@ export async function describeTokens(
     .where("description", "<>", "")
     .execute();
   return new Map(tokens.map(({ id, description }) => [id, description]));
+}
+
+/** The IDs of the organization's 100 newest tokens whose description contains `part`. They may have ended. */
+export async function tokensDescribedAs(store: Store, organization: string, part: string): Promise<readonly string[]> {
+  const tokens = await store.query
+    .selectFrom("tokens")
+    .select("id")
+    .where("organization", "=", organization)
+    .where(contains(eb.ref("description"), part))
+    .orderBy("createdAt", "desc")
+    .limit(100)
+    .execute();
+  return tokens.map(({ id }) => id);
 }
 
 /**

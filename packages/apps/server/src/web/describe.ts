@@ -80,7 +80,11 @@ export function trailTo(workspace: Workspace): readonly Link[] {
 }
 
 export function objectCount(count: number): string {
-  return `${count} ${count === 1 ? "object" : "objects"}`;
+  return counted(count, "object");
+}
+
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Each leads to the list of the workspaces that have the tag. */

@@ -75,11 +75,12 @@ async function versionSection(
   { id, version }: ModuleVersion,
   published: readonly ModuleVersion[],
 ): Promise<Html> {
-  const directory = http.req.query("directory") || ".";
-  const { readme, inputs, outputs, submodules } = await describeModule(
-    existing(await readModuleArchive(database, id)),
-    directory,
-  );
+  const archive = existing(await readModuleArchive(database, id));
+  const asked = http.req.query("directory") || ".";
+  const ofAsked = await describeModule(archive, asked);
+  const directory = ofAsked.submodules.includes(asked) ? asked : ".";
+  const { readme, inputs, outputs, submodules, invalidFiles } =
+    directory === asked ? ofAsked : await describeModule(archive, directory);
   const source = `${new URL(url).host}/${module.organization}/${module.name}/${module.provider}`;
   const required = inputs.filter((each) => each.default === undefined);
   const usage = [
@@ -99,11 +100,13 @@ async function versionSection(
     each.description,
   ]);
   const outputRows = outputs.map((each) => [nameOf(each), each.description]);
-  return html`<form class="row"><label class="check">Version ${select(
-    "version",
-    published.map((each) => each.version),
-    version,
-  )}</label>
+  return html`${directory !== asked && notice("attention", `Version ${version} has no submodule ${asked}. This is its top directory.`)}
+    ${invalidFiles.length > 0 && notice("bad", `Version ${version} has a syntax error in ${invalidFiles.join(", ")}, so calls of it fail. Publish a corrected version.`)}
+    <form class="row"><label class="check">Version ${select(
+      "version",
+      published.map((each) => each.version),
+      version,
+    )}</label>
       ${submodules.length > 0 && html`<label class="check">Directory ${select("directory", [".", ...submodules], directory)}</label>`}<button>Show</button></form>
     <h2>Usage</h2><pre class="card">${usage.join("\n")}</pre>
     <h2>Inputs</h2>${table(["Name", "Type", "Default", "Description"], inputRows, "There are no inputs.")}

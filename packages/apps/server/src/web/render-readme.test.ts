@@ -11,6 +11,7 @@ it.each([
     '<a href="https://a.test/?a&amp;%22b" rel="noreferrer">&lt;b&gt;</a>',
   ],
   ['<!-- BEGIN_TF_DOCS --><a name="input_a"></a>a<br/>b', "a b"],
+  ["<details><summary>a</summary> b</details>", "a b"],
 ])("renders %s", async (text, want) => {
   expect(await renderReadme(text)).toBe(`<p>${want}</p>\n`);
 });

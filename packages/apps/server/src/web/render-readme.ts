@@ -1,5 +1,5 @@
-/** Generators of READMEs leave comments, anchors and line breaks in HTML, which would otherwise show as text. */
-const generatedHtml = /<!--[^<>]*-->|<a name="[^"<>]*"><\/a>|<br ?\/?>|<\/?pre>/g;
+/** Generators of READMEs leave comments, anchors, folds and line breaks in HTML, which would otherwise show as text. */
+const generatedHtml = /<!--[^<>]*-->|<a name="[^"<>]*"><\/a>|<br ?\/?>|<\/?(?:pre|details|summary)>|<details open>/g;
 
 /**
  * A README as HTML that is safe to embed: its own HTML stays text. The page loads nothing from elsewhere, so an image is

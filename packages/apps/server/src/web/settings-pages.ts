@@ -1,10 +1,12 @@
 import { html } from "hono/html";
+import { readableSets } from "../api/variable-set-routes.js";
 import { dialectChoices } from "../api/workspace-settings.js";
 import { inWorkspace } from "../http/finders.js";
 import { type Route, route } from "../http/route.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { may } from "../security/access.js";
 import { listProjects } from "../store/projects.js";
+import { appliedVariableSets } from "../store/variable-sets.js";
 import { listVariables } from "../store/variables.js";
 import { settingSwitches, settingValues } from "../store/workspace-settings.js";
 import {
@@ -54,13 +56,21 @@ async function showVariables(request: WorkspacePageRequest): Promise<Response> {
   const path = `/workspaces/${workspace.id}/vars` as const;
   const mayWrite = may(token, "write-variables", { workspace });
   const inherited = (await effectiveVariables(database, workspace)).filter(({ setId }) => setId !== null);
+  const sets = await appliedVariableSets(database, workspace);
+  const readable = new Set((await readableSets(request, workspace.organization)).map(({ id }) => id));
+  const setName = (setId: string): Html => {
+    const name = sets.find(({ id }) => id === setId)?.name;
+    return readable.has(setId)
+      ? html`<a href="${tabPath(workspace.organization, "Variable sets")}/${setId}">${name}</a>`
+      : html`${name}`;
+  };
   const rows = [...(await listVariables(database, workspace.id)), ...inherited].map((variable) => {
     const { key, category, setId } = variable;
     const isOverridden = inherited.some((each) => each.key === key && each.category === category);
     const last =
       setId === null
         ? html`${isOverridden && badge("attention", "Overridden by a set")}${mayWrite && variableButtons(request, path, variable)}`
-        : html`<a href="${tabPath(workspace.organization, "Variable sets")}/${setId}">From a set</a>`;
+        : html`<span>From the set ${setName(setId)}</span>`;
     return [...variableCells(variable), html`<div class="row end">${last}</div>`];
   });
   const empty = "There are no variables. Give providers their credentials as environment variables.";

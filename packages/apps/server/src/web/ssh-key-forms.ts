@@ -2,8 +2,10 @@ import { html } from "hono/html";
 import { may } from "../security/access.js";
 import { parseKnownHosts } from "../security/known-hosts.js";
 import { listKnownHosts } from "../store/known-hosts.js";
-import { listSshKeys } from "../store/ssh-keys.js";
+import { listSshKeys, workspacesUsingKey } from "../store/ssh-keys.js";
+import { findWorkspaces } from "../store/workspaces.js";
 import { apiForm, type Choice, choiceField, deleteButton, field, textArea, textField } from "./api-forms.js";
+import { counted } from "./describe.js";
 import { type Html, table } from "./layout.js";
 import type { OrganizationPageRequest } from "./organization-frame.js";
 import type { WorkspacePageRequest } from "./workspace-frame.js";
@@ -12,15 +14,30 @@ import type { WorkspacePageRequest } from "./workspace-frame.js";
 export async function sshKeySection(request: OrganizationPageRequest): Promise<Html> {
   const { database, organization, token } = request;
   const mayManage = may(token, "manage-vcs", { organization });
-  const rows = (await listSshKeys(database, organization)).map(({ id, name }) => [
+  const rows = await Array.fromAsync(await listSshKeys(database, organization), async ({ id, name }) => [
     name,
     html`<code>${id}</code>`,
-    mayManage && deleteButton(request, `/ssh-keys/${id}`, name),
+    mayManage && deleteButton(request, `/ssh-keys/${id}`, `${name}${await usersOf(request, id)}`),
   ]);
   const fields = html`${textField("Name", "name")}${field("Private key", textArea("text:attributes.value"), "It must have no passphrase.")}`;
   const form = { opener: "New SSH key", heading: "New SSH key", button: "Add" };
   return html`<h2>SSH keys</h2>${table(["Name", "ID", ""], rows, "There are no keys for modules that runs fetch over SSH.")}
     ${mayManage && html`<div class="row below">${apiForm(request, `POST /organizations/${organization}/ssh-keys`, form, fields)}</div>`}`;
+}
+
+/** A clause that follows the key's name. It names only workspaces that the visitor sees. */
+async function usersOf({ database, token }: OrganizationPageRequest, keyId: string): Promise<string> {
+  const users = await findWorkspaces(database, await workspacesUsingKey(database, keyId));
+  const names = users
+    .filter((workspace) => may(token, "see", { workspace }))
+    .map(({ name }) => name)
+    .sort()
+    .slice(0, 5);
+  const rest =
+    users.length > names.length
+      ? [counted(users.length - names.length, names.length > 0 ? "other workspace" : "workspace")]
+      : [];
+  return users.length === 0 ? "" : `, the key of ${new Intl.ListFormat("en").format([...names, ...rest])}`;
 }
 
 /** For the organization's tab of forges. */

@@ -150,6 +150,7 @@ label { display: flex; flex-direction: column; gap: 3px; font-weight: 600; }
 label > *, label.check { font-weight: 400; }
 label.check { flex-direction: row; gap: 6px; align-items: baseline; padding-block: 2px; }
 .card { display: flex; flex-direction: column; gap: 14px; max-width: 760px; margin: 16px 0; padding: 18px; border: 1px solid var(--line); border-radius: 8px; }
+pre.card { overflow-x: auto; }
 .card > h2, .card > p { margin: 0; }
 .card > button { align-self: start; }
 .card > .row > label:not(.check) { flex: 1 1 200px; align-self: start; min-width: 0; }
@@ -212,6 +213,7 @@ ins { color: var(--green); } ins::before { content: "+ "; }
   .scroll thead, .scroll table tr td[data-label]:empty, summary .aside, summary .muted { display: none; }
   td .counts { flex-wrap: wrap; gap: 0 12px; }
   td .reason { -webkit-line-clamp: 4; }
+  td .row.end { flex-wrap: wrap; }
   .tabs { column-gap: 16px; }
   .tiles { grid-template-columns: 1fr 1fr; gap: 8px; }
   .filters input:first-child { flex-grow: 1; }

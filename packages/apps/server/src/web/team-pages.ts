@@ -6,7 +6,7 @@ import { organizationRights, owners } from "../security/permissions.js";
 import { listMembers } from "../store/team-members.js";
 import { listTeams, type Team } from "../store/teams.js";
 import { listSharedTokens, mayIssueTeamTokens } from "../store/tokens.js";
-import { apiForm, deleteButton, switchField, textField } from "./api-forms.js";
+import { apiForm, choiceField, deleteButton, switchField, textField } from "./api-forms.js";
 import { ago, type Html, table, time } from "./layout.js";
 import { sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
 import { describePermissions } from "./permission-words.js";
@@ -26,7 +26,7 @@ export const teamPages: readonly Route[] = [
         name === owners ? "Everything" : organizationAccess.join(", "),
         isManager && name !== owners && deleteButton(request, `/teams/${id}`, name),
       ]);
-    const fields = html`${textField("Name", "name")}${textField(groupLabel, "sso-team-id")}${tokenSwitch(false)}`;
+    const fields = html`${textField("Name", "name")}${textField(groupLabel, "sso-team-id")}${visibilityField(true)}${tokenSwitch(false)}`;
     const form = apiForm(
       request,
       `POST /organizations/${organization}/teams`,
@@ -59,6 +59,15 @@ async function memberSection({ database }: AuthenticatedRequest, team: Team): Pr
   return html`<h2>Members</h2>${table(["Name", "Confirmed by the identity provider"], rows, empty, "even")}`;
 }
 
+function visibilityField(isSecret: boolean): Html {
+  const choices = [
+    ["secret", "Its members, and those who manage teams"],
+    ["organization", "The whole organization"],
+  ] as const;
+  const help = "The administrators of a project or a workspace can give access only to teams that they see.";
+  return choiceField("Visible to", "visibility", choices, isSecret ? "secret" : "organization", help);
+}
+
 /** With this on, a member can create a token, which outlives their membership. */
 function tokenSwitch(isOn: boolean): Html {
   return switchField(
@@ -80,7 +89,7 @@ function settingsForm(request: AuthenticatedRequest, team: Team): Html {
         describePermissions(permissions),
       ),
     );
-  const fields = html`${textField(groupLabel, "sso-team-id", ssoGroup ?? "")}${rights.length > 0 && html`<fieldset><legend>In the whole organization</legend>${rights}</fieldset>`}
+  const fields = html`${textField(groupLabel, "sso-team-id", ssoGroup ?? "")}${visibilityField(team.isSecret)}${rights.length > 0 && html`<fieldset><legend>In the whole organization</legend>${rights}</fieldset>`}
     ${name !== owners && tokenSwitch(membersManageTokens)}`;
   return apiForm(request, `PATCH /teams/${id}`, { heading: "Members and rights", button: "Save" }, fields);
 }

@@ -7,7 +7,17 @@ import { listProjects } from "../store/projects.js";
 import type { VariableSet } from "../store/variable-sets.js";
 import { listSetVariables } from "../store/variables.js";
 import { findWorkspaces } from "../store/workspaces.js";
-import { apiForm, deleteButton, fixedLink, linkField, switchField, textField, workspaceField } from "./api-forms.js";
+import {
+  apiForm,
+  deleteButton,
+  fixedLink,
+  hidden,
+  linkField,
+  switchField,
+  textField,
+  workspaceField,
+} from "./api-forms.js";
+import { counted } from "./describe.js";
 import { badge, type Html, table } from "./layout.js";
 import { sendOrganizationTab, tabHeading, tabPath } from "./organization-frame.js";
 import { newVariableButton, variableButtons, variableCells, variableHeadings } from "./variable-forms.js";
@@ -18,11 +28,17 @@ export const variableSetPages: readonly Route[] = [
   route(`GET ${base}`, "read", organizationMember, async (request) => {
     const { organization, token } = request;
     const isManager = may(token, "manage-variable-sets", { organization });
+    const projects = (await listProjects(request.database, organization)).filter((project) =>
+      may(token, "manage-variable-sets", { organization, project }),
+    );
     const rows = (await readableSets(request, organization)).map((set) => [
       html`<a class="name" href="${tabPath(organization, "Variable sets")}/${set.id}">${set.name}</a> ${set.hasPriority && badge("attention", "Priority")}`,
-      set.isGlobal ? "All workspaces" : `${set.projectIds.length} projects, ${set.workspaceIds.length} workspaces`,
+      set.isGlobal
+        ? "All workspaces"
+        : `${counted(set.projectIds.length, "project")}, ${counted(set.workspaceIds.length, "workspace")}`,
       set.variableIds.length,
-      isManager && deleteButton(request, `/varsets/${set.id}`, `${set.name} with its variables`),
+      (isManager || projects.some(({ id }) => id === set.projectId)) &&
+        deleteButton(request, `/varsets/${set.id}`, `${set.name} with its variables`),
     ]);
     const form = {
       opener: "New variable set",
@@ -30,7 +46,12 @@ export const variableSetPages: readonly Route[] = [
       heading: "New variable set",
       button: "Create",
     } as const;
-    const create = isManager && apiForm(request, `POST /organizations/${organization}/varsets`, form, settingsFields());
+    const owner =
+      !isManager &&
+      html`${hidden("text:relationships.parent.data.type", "projects")}${linkField("Belongs to the project", projects, "parent")}`;
+    const create =
+      (isManager || projects.length > 0) &&
+      apiForm(request, `POST /organizations/${organization}/varsets`, form, html`${owner}${settingsFields()}`);
     const body = html`${tabHeading("Variable sets", "A set gives its variables to many workspaces.", create)}
       ${table(["Name", "Applies to", "Variables", ""], rows, "There is no variable set.")}`;
     return sendOrganizationTab(request, "Variable sets", body);

@@ -4,6 +4,7 @@ import { pageRequest } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { runPath } from "../runs/notify.js";
 import { findConfigurations } from "../store/configurations.js";
+import { findLink } from "../store/repository-links.js";
 import { listRuns } from "../store/runs.js";
 import { authorOf, changeCounts, statusBadge, workspacePath } from "./describe.js";
 import { groupTags } from "./group/group-links.js";
@@ -45,7 +46,10 @@ async function showRuns(request: WorkspacePageRequest): Promise<Response> {
     ago(run.createdAt),
   ]);
   const block = `cloud {\n  hostname     = "${new URL(request.url).host}"\n  organization = "${workspace.organization}"\n  workspaces { name = "${workspace.name}" }\n}`;
-  const empty = html`There is no run yet. <a href="${workspacePath(workspace)}/repository">Connect a repository</a>, or add this to
+  const first = (await findLink(database, workspace.id))
+    ? "Push a commit to the repository"
+    : html`<a href="${workspacePath(workspace)}/repository">Connect a repository</a>`;
+  const empty = html`There is no run yet. ${first}, or add this to
     a <code>terraform</code> block and run <code>init</code> and <code>apply</code>: <code class="secret">${block}</code>`;
   const list = table(["Run", "Status", "Changes", "By", "Started"], rows, empty, "compact");
   return sendTab(request, "Runs", live("runs", html`${list}${pager(request, page)}`));

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import { html } from "hono/html";
 import { z } from "zod";
@@ -9,7 +10,7 @@ import { groupPath, runPath } from "../../runs/notify.js";
 import { isTriggerMessage } from "../../runs/words/title.js";
 import { type AuditEvent, type AuditFilter, listAuditEvents } from "../../store/audit-events.js";
 import { findNames, idsNamed, type NamedObject } from "../../store/object-names.js";
-import { describeTokens } from "../../store/tokens.js";
+import { describeTokens, tokensDescribedAs } from "../../store/tokens.js";
 import { type Choice, select } from "../api-forms.js";
 import { badge, type Html, olderLink, table, time } from "../layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading, tabPath } from "../organization-frame.js";
@@ -83,8 +84,10 @@ async function namedObjects(request: OrganizationPageRequest, ids: readonly stri
 async function filterOf({ database, organization }: OrganizationPageRequest, query: AuditQuery): Promise<AuditFilter> {
   const { search, actor, topic, outcome, from, to, before } = query;
   const [, sentences] = topics.get(topic) ?? [];
+  const tokenIds = search === "" ? [] : await tokensDescribedAs(database, organization, search);
   return {
-    parts: search === "" ? [] : [search, ...(await idsNamed(database, organization, search))],
+    parts: search === "" ? [] : [search, ...(await idsNamed(database, organization, search)), ...tokenIds],
+    tokenIds,
     actorPart: actor,
     requestPattern: sentences && requestPattern(Object.keys(sentences)),
     isDone: outcome === "" ? undefined : outcome === "done",
@@ -128,9 +131,16 @@ function details({ request, subject, members, changes, status }: AuditEvent, nam
   const texts = members.map((name) => {
     const change = Object.hasOwn(changes, name) ? changes[name] : undefined;
     if (change === undefined) return name;
-    return `${name}: ${status === 201 ? "" : `${shown(change.from)} → `}${shown(change.to)}`;
+    const [from, to] = [unlike(change.from, change.to), unlike(change.to, change.from)];
+    return `${name}: ${status === 201 ? "" : `${shown(from)} → `}${shown(to)}`;
   });
   return html`<div class="help">${texts.length > 0 && `${texts.join(", ")} · `}<code title="${subject}">${request}</code></div>`;
+}
+
+/** `value` without the members that `other` has too, such as a team's unchanged rights. */
+function unlike(value: unknown, other: unknown): unknown {
+  if (!isRecord(value) || !isRecord(other)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([name, each]) => !isDeepStrictEqual(each, other[name])));
 }
 
 /** A holder can have several tokens. The link leads to everything that this one has done. */
