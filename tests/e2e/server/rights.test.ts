@@ -44,6 +44,7 @@ describe.skipIf(!havePostgres)(`what the server says of rights and connections (
     expect(access).toContain("sellers read in the project Reads all, with secrets");
     expect(access).toContain("watchers custom Runs: read No access");
     expect(access.slice(0, access.indexOf("Give a team access"))).not.toContain("publishers");
+    expect(await page(`@projects/${project.id}`)).toContain("auditors read-workspaces in all of default Reads all");
     expect(access).toContain("No other workspace may read it.");
 
     await patch(`/workspaces/${id}`, { "project-remote-state": true });
@@ -60,8 +61,7 @@ describe.skipIf(!havePostgres)(`what the server says of rights and connections (
 
   it("names the right that a decision lacks", async () => {
     const workspace = await server.workspace();
-    const lock = `/workspaces/${workspace.id}/actions/lock`;
-    await server.api("POST", lock);
+    await server.api("POST", `/workspaces/${workspace.id}/actions/lock`);
     const run = await server.startRun(workspace, "");
     for (const role of ["read", "plan"]) {
       const token = await server.createToken(role);
@@ -174,7 +174,7 @@ describe.skipIf(!havePostgres)(`what the server says of rights and connections (
     await fetch(`${tokens}/tests`, { method: "DELETE", headers });
     // Any change of a workspace makes its repository due.
     await patch(`/workspaces/${id}`, { description: "Check now" });
-    await until(async () => /The check of root\/infra failed.*status 401/.test(await page(name)));
+    await until(async () => /The last check of root\/infra failed.*status 401/.test(await page(name)));
     expect(await page("@forges")).toMatch(/The connection git fails for root\/infra\..*status 401/);
     expect(await page("@forges", await server.createToken("read"))).toContain("fails for 1 repository.");
 

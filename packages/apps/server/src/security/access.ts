@@ -88,9 +88,10 @@ export function isSharedWithRuns(workspace: WorkspaceScope, { id, projectId, org
   return may(holder, "read-state", { workspace });
 }
 
-/** What the members of `team` may do in `scope`, by that team alone. */
-export function permissionsOfMembers(team: Membership, scope: Scope): readonly Permission[] {
-  return grantedByTeams({ teams: [team] }, scope) ?? [];
+/** What these teams may do by their rights in the organization, and by their part of a workspace's or project's `access`. */
+export function permissionsOfTeams(teams: readonly Membership[], access: readonly Access[]): readonly Permission[] {
+  const own = access.filter(({ team }) => teams.some(({ id }) => id === team));
+  return [...teams.flatMap(permissionsOfTeam), ...own.flatMap(permissionsOfAccess)];
 }
 
 function grantedByRole(holder: Holder, scope: Scope): readonly Permission[] | undefined {
@@ -112,15 +113,14 @@ function isSharedWith(workspace: WorkspaceScope, { reader }: Holder): boolean {
   return isNeighbour || reader.id === workspace.id || workspace.stateReaders.includes(reader.id);
 }
 
-function grantedByTeams(holder: Pick<Holder, "teams">, scope: Scope): readonly Permission[] | undefined {
+function grantedByTeams(holder: Holder, scope: Scope): readonly Permission[] | undefined {
   const { workspace, project, admitsMembers = false } = scope;
   const organization = organizationOf(scope);
   const ofMember: readonly Permission[] = admitsMembers ? ["see", "read"] : [];
   if (organization === undefined) return ofMember;
   const teams = holder.teams.filter((team) => team.organization === organization);
   if (teams.length === 0) return undefined;
-  const access = ((workspace ?? project)?.access ?? []).filter(({ team }) => teams.some(({ id }) => id === team));
-  const granted = [...teams.flatMap(permissionsOfTeam), ...access.flatMap(permissionsOfAccess)];
+  const granted = permissionsOfTeams(teams, (workspace ?? project)?.access ?? []);
   if (workspace !== undefined) return granted.includes("see") ? granted : undefined;
   if (project === undefined) return [...granted, ...ofMember];
   if (project.isDefault && teams.some(({ rights }) => rights.includes("manage-workspaces")))

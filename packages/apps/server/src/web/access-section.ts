@@ -1,7 +1,7 @@
 import { html } from "hono/html";
 import { maySeeTeam } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
-import { permissionsOfMembers, type Scope } from "../security/access.js";
+import { permissionsOfTeams, type Scope } from "../security/access.js";
 import { accessLevels, organizationRights, owners, type Rights } from "../security/permissions.js";
 import type { Place } from "../security/right-names.js";
 import type { Project } from "../store/projects.js";
@@ -22,14 +22,15 @@ export async function accessSection(
   scope: { readonly workspace: Workspace } | { readonly project: Project },
 ): Promise<Html> {
   const { database, token } = request;
-  const [place, { id, organization }] =
+  const [place, subject] =
     "workspace" in scope ? (["workspace", scope.workspace] as const) : (["project", scope.project] as const);
+  const { id, organization } = subject;
   const all = await listTeams(database, organization);
   const teams = all.filter((team) => maySeeTeam(token, team));
   const own = await listTeamAccess(database, `${place}Id`, id);
   const rows = all.flatMap((team) => {
-    const granted = permissionsOfMembers({ ...team, rights: team.organizationAccess }, scope);
-    if (granted.length === 0) return [];
+    const granted = permissionsOfTeams([{ ...team, rights: team.organizationAccess }], subject.access);
+    if (!granted.includes("see")) return [];
     const name = teams.includes(team) ? team.name : "A secret team";
     const access = own.find(({ teamId }) => teamId === team.id);
     const sources = [access && describeAccess(place, access), ...inheritedAccess(team, scope)];
@@ -50,7 +51,7 @@ export async function accessSection(
     html`<div class="row">${subjects}${choiceField("Access", "access", levels[place], undefined, levelHelp)}</div>`,
   );
   return html`<h2>Teams</h2>${table(["Team", "Access", "State", ""], rows, `No team has access to this ${place}.`)}
-    <p class="help">Apart from teams, a token with any role reads the states in its scope, with their secrets.</p>
+    <p class="help">A token that has a role instead of a team also reads the states in its scope, with their secrets.</p>
     ${levelForm}${customForm}`;
 }
 

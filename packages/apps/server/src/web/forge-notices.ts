@@ -3,7 +3,7 @@ import { may } from "../security/access.js";
 import type { ForgeConnection } from "../store/forge-connections.js";
 import { checkFailure, findRepository, listRepositories } from "../store/repositories.js";
 import { findLink } from "../store/repository-links.js";
-import { ago, type Html, notice } from "./layout.js";
+import { type Html, notice } from "./layout.js";
 import { type OrganizationPageRequest, tabPath } from "./organization-frame.js";
 import type { WorkspacePageRequest } from "./workspace-frame.js";
 
@@ -16,8 +16,8 @@ export async function repositoryNotice(request: WorkspacePageRequest): Promise<H
   const repository = link && (await findRepository(database, link.repositoryId));
   const failure = repository && checkFailure(repository);
   if (repository === undefined || failure === undefined) return false;
-  const text = html`<b>The check of ${repository.identifier} failed,</b> so merges and pull requests may start no runs. ${failure}
-    See <a href="${tabPath(workspace.organization, "Forges")}">Forges</a>. ${repository.checkedAt && ago(repository.checkedAt)}`;
+  const text = html`<b>The last check of ${repository.identifier} failed,</b> so merges and pull requests can go unnoticed. ${failure}
+    See <a href="${tabPath(workspace.organization, "Forges")}">Forges</a>.`;
   return notice("bad", text);
 }
 
