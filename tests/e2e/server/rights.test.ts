@@ -201,6 +201,16 @@ describe.skipIf(!havePostgres)(`what the server says of rights and connections (
     expect((await connect({ "oauth-token-string": "unknown" })).id).toMatch(/^oc-/);
   });
 
+  it("tells a chat that a run needs approval", async () => {
+    const chat = await serve(() => [200, {}]);
+    onTestFinished(chat.close);
+    const workspace = await server.workspace();
+    const settings = { name: "chat", "destination-type": "slack", url: chat.origin, triggers: ["run:needs_attention"] };
+    await create(`/workspaces/${workspace.id}/notification-configurations`, settings);
+    await server.startRun(workspace, 'resource "terraform_data" "a" {}');
+    expect((await until(() => chat.calls[0])).json.text).toBe(`default/${workspace.name}: Run needs approval`);
+  });
+
   it("shows a failed notification as failed, until it is repaired", async () => {
     const receiver = await serve(({ url }) => [url.pathname === "/new" ? 200 : 404, {}]);
     onTestFinished(receiver.close);

@@ -129,13 +129,18 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
     await follow("td button");
     expect(await shown("main")).toContain("No other workspace starts runs here.");
     await open("app/notifications");
+    await submit("New notification", { Name: "chat", URL: "http://127.0.0.1:1/" }, "[role=alert]");
+    expect(await shown("[role=alert]")).toContain("Tick at least one");
     await submit("New notification", {
+      "Signing secret": "kept",
       Name: "chat",
       URL: "http://127.0.0.1:1/",
       Format: "slack",
       "run:errored": "on",
     });
-    expect(await shown("tbody")).toMatch(/chat ?slack to 127\S+ ?run:errored/);
+    await tab.page.locator('button:text-is("Edit")').click();
+    await submit("Edit chat", { URL: "http://127.0.0.1:2/", "run:completed": "on" });
+    expect(await shown("tbody")).toMatch(/chat ?slack to 127.0.0.1:2, signed ?run:completed, run:errored/);
     await open("@audit");
     expect(await shown("tbody")).toMatch(/dana@example.test gave the team .{1,60} access to the workspace app/);
     await screenshot("audit");
