@@ -657,7 +657,9 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
       await admin.open(`default/${own.name}/access`);
       await admin.press("Customize");
       await admin.submit("Custom access of former", { States: "none" });
-      expect(await admin.shown("td > div > .help")).toBe("Runs: apply · Variables: write · Lock and unlock");
+      expect(await admin.shown("tr:has-text('former') td > div > .help")).toBe(
+        "Runs: apply · Variables: write · Lock and unlock",
+      );
       expect(await statusOf(await tokenOf(team), "DELETE", `/workspaces/${own.id}`)).toBe(403);
     });
   });
