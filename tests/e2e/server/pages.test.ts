@@ -456,6 +456,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await approver.untilShown("h1", "Destroy: Unused Applied");
     await approver.open("default/network/states");
     await approver.submit("Restore");
+    await approver.submit("Restore");
     expect(await approver.shown("tbody tr:first-child")).toMatch(/Current Restored.*dana/);
 
     await admin.open("default/network/settings");

@@ -15,6 +15,7 @@ export {
   hideKeys,
   isSafeToRepeat,
   type KeptState,
+  lackedObjects,
   type PendingRecovery,
   pendingInKept,
   readExtraFlags,

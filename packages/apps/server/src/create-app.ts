@@ -17,7 +17,7 @@ import { outlastOutage } from "./http/outlast-outage.js";
 import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
 import { refusalOf } from "./http/refusal.js";
-import { type IncomingRequest, notFound, param, type Route } from "./http/route.js";
+import { type AuthenticatedRequest, type IncomingRequest, notFound, param, type Route } from "./http/route.js";
 import { signerOf } from "./http/signed-urls.js";
 import type { JobOffers } from "./pools/job-offers.js";
 import { workerPath } from "./pools/protocol.js";
@@ -25,7 +25,7 @@ import { confirmPerson } from "./sso/confirm-person.js";
 import { IdentityProvider, type SingleSignOnSettings } from "./sso/identity-provider.js";
 import { usePoolToken } from "./store/pool-tokens.js";
 import { findToken, findTokenBySecret, type Token } from "./store/tokens.js";
-import { type CallApi, formRoute } from "./web/form-route.js";
+import { type Forward, formRoute } from "./web/form-route.js";
 import { errorPage, openPages, pages } from "./web/index.js";
 import { checkOrigin, sessionTokenId } from "./web/session.js";
 import { callbackPath } from "./web/single-sign-on-pages.js";
@@ -67,9 +67,11 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
   const { url, requestsPerSecond, singleSignOn, trustedProxies } = settings;
   const app = new Hono();
   const identityProvider = singleSignOn && new IdentityProvider(singleSignOn, url + callbackPath);
+  const forwarded = new WeakMap<Request, AuthenticatedRequest>();
   const requestOf = (http: Context): IncomingRequest => ({
     http,
-    database,
+    database: forwarded.get(http.req.raw)?.database ?? database,
+    precondition: forwarded.get(http.req.raw)?.precondition,
     url,
     identityProvider,
     trail: emptyTrail(),
@@ -77,12 +79,10 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
   });
   const holders = new WeakMap<Request, string>();
   if (settings.logsAccess) app.use(accessLog((request) => holders.get(request), log, trustedProxies));
-  const forwarded = new WeakMap<Request, Token>();
-  const callApi: CallApi = async ({ http, token }, endpoint, body) => {
-    const [method = "", path] = endpoint.split(" ");
-    const request = new Request(`${url}/api/v2${path}`, { method, body });
-    forwarded.set(request, token);
-    return app.fetch(request, http.env);
+  const forward: Forward = async (from, path, init) => {
+    const request = new Request(url + path, init);
+    forwarded.set(request, from);
+    return app.fetch(request, from.http.env);
   };
   const metrics = createMetrics(database);
   const limit = rateLimit(requestsPerSecond);
@@ -94,14 +94,17 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
     endpoint,
     answer: (request) => limitAddress(request, endpoint).then(() => answer(request)),
   });
+  const admit = async (request: IncomingRequest, endpoint: string, authenticate: Authenticate) => {
+    const found = await authenticate(request);
+    await (found === undefined ? limitAddress(request, endpoint) : limit(request, found.id));
+    return found && confirmPerson(database, identityProvider, found);
+  };
   const withToken =
     (authenticate: Authenticate) =>
     ({ endpoint, answer }: Route): Route<IncomingRequest> => ({
       endpoint,
       async answer(request) {
-        const found = forwarded.get(request.http.req.raw) ?? (await authenticate(request));
-        await (found === undefined ? limitAddress(request, endpoint) : limit(request, found.id));
-        const token = found && (await confirmPerson(database, identityProvider, found));
+        const token = forwarded.get(request.http.req.raw)?.token ?? (await admit(request, endpoint, authenticate));
         if (token === undefined)
           throw new RequestError(401, "The token or signed URL is missing, has expired or has been revoked.");
         holders.set(request.http.req.raw, token.name);
@@ -146,7 +149,7 @@ export function createApp(database: Database, settings: AppSettings, offers: Job
   mount(signedRoutes.map(withToken(signerToken)).map(outlastOutage), errorDocument);
   mount(workerRoutes.map(withPoolToken), errorDocument, workerPath);
   mount(openPages.map(withoutToken), errorPage);
-  mount([...pages, formRoute(callApi)].map(withToken(sessionToken)), errorPage);
+  mount([...pages, formRoute(forward)].map(withToken(sessionToken)), errorPage);
   app.notFound((http) => {
     const { method, path } = http.req;
     const { status, message } = path.startsWith("/api/") ? missingRoute(method, path) : notFound();

@@ -1,6 +1,6 @@
 /** A request that is refused. Its message is shown to the client. */
 export class RequestError extends Error {
-  readonly status: 400 | 401 | 403 | 404 | 409 | 410 | 413 | 422 | 426 | 429 | 503;
+  readonly status: 400 | 401 | 403 | 404 | 409 | 410 | 412 | 413 | 422 | 426 | 429 | 503;
 
   constructor(status: RequestError["status"], message: string) {
     super(message);

@@ -81,6 +81,7 @@ export {
   taintProblems,
 } from "./operations/edit-state.js";
 export { importTargetProblem } from "./operations/import-target.js";
+export { lackedObjects } from "./operations/lacked-objects.js";
 export { discardCopies, listCopies } from "./operations/manage-copies.js";
 export { type Move, moveObjects } from "./operations/move-objects.js";
 export { pullState, pushState, readPushedState } from "./operations/push-state.js";

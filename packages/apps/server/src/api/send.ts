@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { STATUS_CODES } from "node:http";
 import { formatExactly } from "@landform/state/exact-numbers";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
@@ -20,6 +21,10 @@ export async function send(
   const result = await resource;
   const { data, included } = await withIncluded(request, [result]);
   noteAnswer(request.trail, result, status === 201);
+  request.http.header(
+    "ETag",
+    `"${hash("sha256", formatExactly([result.attributes, result.relationships ?? {}]), "base64url")}"`,
+  );
   const warnings = request.trail.warnings.map((each) => ({ attribute: each.attribute, detail: formatWarning(each) }));
   for (const { detail } of warnings) request.http.header("Warning", `299 - "${detail}"`, { append: true });
   return sendDocument(request, { data: data[0], included, ...(warnings.length > 0 && { meta: { warnings } }) }, status);

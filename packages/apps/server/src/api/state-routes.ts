@@ -64,12 +64,13 @@ export const stateRoutes: readonly Route[] = [
   route("PATCH /workspaces/:workspace/state-versions", "write-state", inWorkspace, async (request) => {
     const given = await readResource(request, {
       attributes: {},
-      relationships: { "rollback-state-version": linkedId },
+      relationships: { "rollback-state-version": linkedId, "state-version": linkedId.optional() },
     });
     const earlier = await findStateVersion(request.database, given["rollback-state-version"] ?? null);
     if (earlier?.workspaceId !== request.workspace.id)
       throw new RequestError(422, "The workspace has no such state version.");
-    return send(request, versionResource(request, await restoreState(request.database, request.token, earlier)), 201);
+    const restored = await restoreState(request.database, request.token, earlier, given["state-version"]);
+    return send(request, versionResource(request, restored), 201);
   }),
   route("GET /workspaces/:workspace/current-state-version-outputs", "read-outputs", inWorkspace, async (request) => {
     const { http, token, workspace } = request;

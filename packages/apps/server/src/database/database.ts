@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import type { DBOSClient } from "@dbos-inc/dbos-sdk";
-import type { Pool, PoolClient } from "pg";
+import type { Pool, PoolClient, QueryResult } from "pg";
 import type { Log } from "../errors.js";
 import type { Keyring } from "../security/keyring.js";
 import type { Connector } from "./connector.js";
@@ -31,6 +31,18 @@ interface EnqueueOptions {
 
 type Pools = Readonly<Record<"main" | "reserved" | "workflows", Pool>>;
 
+type Transact = <T>(work: (client: PoolClient) => Promise<T>) => Promise<T>;
+
+/** Runs in a transaction around its `write`, and throws to refuse that. All queries of `inside` are part of the transaction. */
+export type WriteGuard = <T>(inside: Database, write: () => Promise<T>) => Promise<T>;
+
+/** Another way to the connections of `origin`. */
+interface View {
+  readonly origin: Database;
+  readonly select: (text: string, values: unknown[]) => Promise<QueryResult>;
+  readonly transact: Transact;
+}
+
 const retryDelayMs = 500;
 
 /** The connections of one server or worker. */
@@ -44,22 +56,33 @@ export class Database implements Store {
   readonly restoreWatch: RestoreWatch;
   readonly #pools: Pools;
   readonly #record: ProcessRecord;
+  readonly #log: Log;
+  readonly #transact: Transact;
 
   /** Use `openDatabase`. */
-  constructor(connector: Connector, pools: Pools, workflows: DBOSClient, keys: Keyring, log: Log) {
+  constructor(connector: Connector, pools: Pools, workflows: DBOSClient, keys: Keyring, log: Log, view?: View) {
     this.keys = keys;
+    this.#log = log;
+    this.#transact = view?.transact ?? ((work) => this.#begin(work));
+    const select: View["select"] = view?.select ?? ((text, values) => pools.main.query(text, values));
     // A single write gets a transaction too, so that `ProcessRecord` counts it.
     this.query = buildQueries((text, values) =>
-      text.startsWith("select ")
-        ? pools.main.query(text, values)
-        : this.#transact((client) => client.query(text, values)),
+      text.startsWith("select ") ? select(text, values) : this.#transact((client) => client.query(text, values)),
     );
     this.workflows = workflows;
     this.reserved = { keys, query: connectQueries(pools.reserved) };
     this.connector = connector;
     this.#pools = pools;
-    this.#record = new ProcessRecord(connectQueries(pools.main), pools.main.options.max);
-    this.restoreWatch = new RestoreWatch(this, this.#record, log);
+    this.#record = view ? view.origin.#record : new ProcessRecord(connectQueries(pools.main), pools.main.options.max);
+    this.restoreWatch = view?.origin.restoreWatch ?? new RestoreWatch(this, this.#record, log);
+  }
+
+  /** The same database, with `guard` in each of its transactions and single writes. */
+  guarded(guard: WriteGuard): Database {
+    return this.#view(
+      (text, values) => this.#pools.main.query(text, values),
+      (work) => this.#transact((client) => guard(this.#within(client), () => work(client))),
+    );
   }
 
   transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
@@ -82,7 +105,23 @@ export class Database implements Store {
     await Promise.all(Object.values(this.#pools).map((pool) => pool.end()));
   }
 
-  async #transact<T>(work: (client: PoolClient) => Promise<T>): Promise<T> {
+  /** A connection takes one query at a time, while code that expects a pool starts several. */
+  #within(client: PoolClient): Database {
+    let last: Promise<unknown> = Promise.resolve();
+    const select: View["select"] = (text, values) => {
+      const result = last.then(() => client.query(text, values));
+      last = result.catch(() => undefined);
+      return result;
+    };
+    return this.#view(select, (work) => work(client));
+  }
+
+  #view(select: View["select"], transact: Transact): Database {
+    const view = { origin: this, select, transact };
+    return new Database(this.connector, this.#pools, this.workflows, this.keys, this.#log, view);
+  }
+
+  async #begin<T>(work: (client: PoolClient) => Promise<T>): Promise<T> {
     const client = await this.#pools.main.connect();
     try {
       await client.query("BEGIN");

@@ -8,6 +8,7 @@ import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
 import { type AuditTrail, changesOf, formatWarning, membersOf } from "./audit-trail.js";
+import { databaseForChange, type Precondition } from "./precondition.js";
 import { refusalOf } from "./refusal.js";
 
 /** A request, and what every handler needs. */
@@ -20,6 +21,7 @@ export interface IncomingRequest {
   readonly identityProvider: IdentityProvider | undefined;
   readonly trail: AuditTrail;
   readonly log: Log;
+  readonly precondition?: Precondition | undefined;
 }
 
 /** A request with a valid token. */
@@ -67,7 +69,8 @@ export function route<Subject extends LabeledScope>(
         demand(request, permission, subject);
         if (request.http.req.path.startsWith("/api/"))
           checkQuery(request, isRead ? [...parameters, ...readParameters] : parameters);
-        return handle({ ...request, ...subject });
+        const database = isRead ? request.database : databaseForChange(request, subject);
+        return handle({ ...request, ...subject, database });
       };
       return isRead ? answer() : audited(request, subject, answer);
     },

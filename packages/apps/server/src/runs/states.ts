@@ -72,12 +72,22 @@ export async function keepUnresolved(transaction: Transaction, workspace: Worksp
   return current !== undefined && carriesJournal(current) ? withUnresolvedOf(current, next) : next;
 }
 
-/** Store a copy of an earlier version as the newest. No object changes. */
-export function restoreState(database: Database, token: Token, earlier: StateVersion): Promise<StateVersion> {
+/** Store a copy of an earlier version as the newest. No object changes. With `seenStateId`, that must be the current one. */
+export function restoreState(
+  database: Database,
+  token: Token,
+  earlier: StateVersion,
+  seenStateId?: string,
+): Promise<StateVersion> {
   return database.transaction(async (transaction) => {
     const workspace = await workspaceForUpdate(transaction, earlier.workspaceId);
     // Not `holdsLock`: a person's page must not replace the state under an apply in their terminal.
     if (workspace.lockHolder !== null && workspace.lockTokenId !== token.id) throw lockedError(workspace);
+    if (seenStateId !== undefined && seenStateId !== workspace.stateVersionId)
+      throw new RequestError(
+        409,
+        "The state has changed since you opened this page. Reload it to see what a restore would forget now.",
+      );
     const current = await findStateVersion(transaction, workspace.stateVersionId);
     const content = await readState(transaction, earlier.id);
     if (content === undefined) throw new RequestError(409, `${earlier.id} was never uploaded.`);

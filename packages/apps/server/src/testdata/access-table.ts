@@ -99,6 +99,7 @@ const table = `
   read   workspace     GET /app/:organization/:workspace/states
   read   workspace     GET /app/:organization/:workspace/states/:version
   read   workspace     GET /app/:organization/:workspace/states/:version/changes
+  apply  workspace     GET /app/:organization/:workspace/states/:version/restore
   read   workspace     GET /app/:organization/:workspace/resources/history
   read   workspace     GET /app/:organization/:workspace/resources/removed
   read   workspace     GET /app/:organization/:workspace/runs/:run/state-writes

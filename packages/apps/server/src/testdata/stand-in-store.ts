@@ -29,7 +29,8 @@ export function standInStore(tables: Tables): Store & { readonly writes: string[
 export function standInDatabase(tables: Tables) {
   const store = { ...standInStore(tables), async wake() {}, async enqueue() {} };
   const transaction = <T>(work: (transaction: Transaction) => Promise<T>): Promise<T> => work(store);
-  return { ...store, transaction, retryTransaction: transaction };
+  const database = { ...store, transaction, retryTransaction: transaction };
+  return { ...database, guarded: () => database };
 }
 
 function execute(tables: Tables, statement: string, values: readonly unknown[]): Row[] {

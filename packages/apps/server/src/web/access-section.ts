@@ -79,5 +79,5 @@ function buttons(request: AuthenticatedRequest, place: Place, { id, rights }: Te
 
 /** The API refuses rights beside another level, so custom access has forms of its own. */
 function customFields(place: Place, rights: Rights): Html {
-  return html`${hidden("text:attributes.access", "custom")}${rightsFields(place, rights)}`;
+  return html`${hidden("along:attributes.access", "custom")}${rightsFields(place, rights)}`;
 }

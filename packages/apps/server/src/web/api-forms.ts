@@ -1,9 +1,12 @@
 import { html } from "hono/html";
 import type { AuthenticatedRequest, Endpoint } from "../http/route.js";
 import type { Html } from "./layout.js";
+import { dependency, shown } from "./shown-values.js";
 
 // A form stands for one request to the API, and so gets its checks, its permissions and its audit entry.
 // A field is named `KIND:PATH`. form-route.ts has the kinds, and builds the request.
+// The controls here record what they show. A PATCH or PUT sends only the fields that the visitor has changed, and is
+// refused if somebody else has changed one of those since. A control that is written by hand needs `shown` beside it.
 
 export interface Form {
   readonly button: string;
@@ -17,15 +20,18 @@ export interface Form {
   readonly question?: string;
   /** The page that follows, by default the present one. `:id` and `:name` stand for those of the API's answer. */
   readonly back?: string;
-  /** The attributes as the form shows them. The request leaves out those that the visitor has not changed. */
-  readonly shown?: Readonly<Record<string, unknown>>;
+  /** What the page says beside the form, and the visitor relies on. The form is refused once that has changed. */
+  readonly dependsOn?: unknown;
 }
 
 /** A button or a list named `endpoint` among the fields replaces `endpoint`. */
 export function apiForm({ http }: AuthenticatedRequest, endpoint: Endpoint, form: Form, fields?: Html): Html {
-  const { button, heading, opener, look, question = "", back = http.req.path, shown } = form;
+  const { button, heading, opener, look, question = "", back = http.req.path, dependsOn } = form;
   const common = html`method="post" action="/forms" data-confirm="${question}"`;
-  const content = html`${hidden("endpoint", endpoint)}${hidden("back", back)}${shown && hidden("shown", JSON.stringify(shown))}${fields}`;
+  const { pathname, search } = new URL(http.req.url);
+  const page = hidden("page", pathname + search);
+  const basis = dependsOn !== undefined && shown(dependency, JSON.stringify(dependsOn));
+  const content = html`${hidden("endpoint", endpoint)}${hidden("back", back)}${page}${basis}${fields}`;
   if (heading === undefined) return html`<form ${common}>${content}<button class="${look}">${button}</button></form>`;
   const submit = html`<button class="${look === "danger" ? look : "primary"}">${button}</button>`;
   if (opener === undefined) return html`<form ${common} class="card"><h2>${heading}</h2>${content}${submit}</form>`;
@@ -50,18 +56,25 @@ export function field(label: string, control: Html, help?: string): Html {
 }
 
 export function textField(label: string, attribute: string, value = "", help?: string): Html {
-  return field(label, html`<input name="text:attributes.${attribute}" value="${value}" autocomplete="off">`, help);
+  const name = `text:attributes.${attribute}`;
+  // Browsers drop the line breaks of an input's value.
+  const record = shown(name, value.replace(/[\r\n]/g, ""));
+  return field(label, html`<input name="${name}" value="${value}" autocomplete="off">${record}`, help);
 }
 
 /** Browsers drop one line break after the opening tag. */
 export function textArea(name: string, value = "", rows = 3): Html {
-  return html`<textarea name="${name}" rows="${rows}" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>`;
+  return html`<textarea name="${name}" rows="${rows}" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>${shown(name, value)}`;
 }
 
 export function switchField(label: string, attribute: string, isOn = false, help?: string): Html {
-  const name = `switch:attributes.${attribute}`;
   const text = help === undefined ? label : html`<span>${label}<br><span class="help">${help}</span></span>`;
-  return html`<label class="check">${hidden(name)}<input type="checkbox" name="${name}" ${isOn && "checked"}> ${text}</label>`;
+  return checkBox(text, `switch:attributes.${attribute}`, "on", isOn);
+}
+
+/** Browsers send nothing for a box that is not ticked, so an empty field stands in for it. */
+export function checkBox(label: string | Html, name: string, value: string, isOn: boolean): Html {
+  return html`<label class="check">${hidden(name)}${shown(name, isOn ? value : "")}<input type="checkbox" name="${name}" value="${value}" ${isOn && "checked"}> ${label}</label>`;
 }
 
 /** Boxes of which the visitor must tick at least one. */
@@ -71,12 +84,8 @@ export function itemsField(
   values: readonly string[],
   chosen: readonly string[],
 ): Html {
-  const name = `item:attributes.${attribute}`;
-  const boxes = values.map(
-    (value) =>
-      html`<label class="check"><input type="checkbox" name="${name}" value="${value}" ${chosen.includes(value) && "checked"}> ${value}</label>`,
-  );
-  return html`<fieldset><legend>${label}</legend>${hidden(name)}<div class="row">${boxes}</div></fieldset>`;
+  const boxes = values.map((value) => checkBox(value, `item:attributes.${attribute}`, value, chosen.includes(value)));
+  return html`<fieldset><legend>${label}</legend><div class="row">${boxes}</div></fieldset>`;
 }
 
 /** A value, or a value and its text. */
@@ -86,7 +95,9 @@ export function select(name: string, choices: readonly Choice[], chosen?: string
   const options = choices
     .map((choice) => (typeof choice === "string" ? [choice, choice] : choice))
     .map(([value, text]) => html`<option value="${value}" ${value === chosen && "selected"}>${text}</option>`);
-  return html`<select name="${name}" ${label && html`aria-label="${label}"`}>${options}</select>`;
+  // The lists of a filter have plain names, and end up in the page's address.
+  const record = name.includes(":") && shown(name, chosen);
+  return html`<select name="${name}" ${label && html`aria-label="${label}"`}>${options}</select>${record}`;
 }
 
 export function choiceField(

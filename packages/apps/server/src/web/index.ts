@@ -21,6 +21,7 @@ import { runPages } from "./run-pages.js";
 import { settingsPages } from "./settings-pages.js";
 import { signInPage, signInPages } from "./sign-in-pages.js";
 import { singleSignOnPages } from "./single-sign-on-pages.js";
+import { restorePage } from "./state/restore-page.js";
 import { statePages } from "./state-pages.js";
 import { styles } from "./styles.js";
 import { teamPages } from "./team-pages.js";
@@ -66,6 +67,7 @@ export const pages: readonly Route[] = [
   ...modulePages,
   ...workspacePages,
   ...statePages,
+  restorePage,
   dependenciesPage,
   repositoryPage,
   ...settingsPages,

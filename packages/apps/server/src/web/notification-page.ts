@@ -84,7 +84,6 @@ function buttons(request: WorkspacePageRequest, webhook: Webhook, target: Webhoo
     look: "quiet",
     heading: `Edit ${name}`,
     button: "Save",
-    shown: { token: "" },
   } as const;
   return html`<div class="row end">${apiForm(request, `PATCH ${path}`, form, fields)}
     ${apiForm(request, `POST ${path}/actions/verify`, { button: "Send a test", look: "quiet" })}

@@ -14,7 +14,8 @@ export const policyPage: Route = route(
   async (request) => {
     const { database, organization, token } = request;
     const mayManage = may(token, "manage-policies", { organization });
-    const entries = (await listPolicies(database, organization)).map(
+    const policies = await listPolicies(database, organization);
+    const entries = policies.map(
       (policy) => html`<details><summary><b>${policy.name}</b>
       <span class="aside"></span><span class="muted">Changed by ${policy.updatedBy} ${ago(policy.updatedAt)}</span></summary>
       <pre class="log">${policy.source}</pre>${mayManage && changeForms(request, policy)}</details>`,
@@ -22,16 +23,21 @@ export const policyPage: Route = route(
     const list =
       entries.length > 0 ? html`<div class="entries">${entries}</div>` : html`<p class="empty">There is no policy.</p>`;
     const help = "Each checks every plan of the organization, and again before its apply.";
-    const heading = tabHeading("Policies", help, mayManage && uploadForm(request));
+    const heading = tabHeading("Policies", help, mayManage && uploadForm(request, policies));
     return sendOrganizationTab(request, "Policies", html`${heading}${list}`);
   },
 );
 
-function uploadForm(request: OrganizationPageRequest): Html {
+function uploadForm(request: OrganizationPageRequest, policies: readonly Policy[]): Html {
   const form = { opener: "Upload a policy", look: "primary", heading: "Upload a policy", button: "Upload" } as const;
   const name = html`<input name="path:name" required pattern="[A-Za-z0-9][\\w\\-]*" autocomplete="off">`;
   const fields = html`${sourceFields("")}${field("Name", name, 'Letters, digits, "-" and "_". It replaces a policy of the same name.')}`;
-  return apiForm(request, `PUT /organizations/${request.organization}/policies/:name`, form, fields);
+  return apiForm(
+    request,
+    `PUT /organizations/${request.organization}/policies/:name`,
+    { ...form, dependsOn: policies },
+    fields,
+  );
 }
 
 function changeForms(request: OrganizationPageRequest, { name, source }: Policy): Html {

@@ -36,7 +36,7 @@ export async function poolForm(request: WorkspacePageRequest): Promise<Html | fa
   if (pools.length === 0) return false;
   const choices = [["", "The workers without a pool"], ...pools.map(({ id, name }): Choice => [id, name])] as const;
   const chosen = workspace.poolId ?? "";
-  const form = { heading: "Pool", button: "Choose", shown: { "agent-pool-id": chosen } };
+  const form = { heading: "Pool", button: "Choose" };
   return apiForm(
     request,
     `PATCH /workspaces/${workspace.id}`,

@@ -11,7 +11,7 @@ import { openPullPlan } from "../store/pull-requests.js";
 import { findRepository } from "../store/repositories.js";
 import { type DescribedLink, findLink, repositoryUrl } from "../store/repository-links.js";
 import type { Run } from "../store/runs.js";
-import { apiForm, switchField, textField } from "./api-forms.js";
+import { apiForm, type Choice, choiceField, field, switchField, textArea, textField } from "./api-forms.js";
 import { workspacePath } from "./describe.js";
 import { type Html, time } from "./layout.js";
 import { tabPath } from "./organization-frame.js";
@@ -62,14 +62,11 @@ async function linkForm(request: WorkspacePageRequest, link: DescribedLink | und
   const connections = await listConnections(database, workspace.organization);
   if (connections.length === 0)
     return html`<p><a href="${tabPath(workspace.organization, "Forges")}">Connect the organization to a forge</a> first.</p>`;
-  const options = connections.map(
-    ({ id, name, url }) =>
-      html`<option value="${withPrefix("ot", id)}" ${id === link?.connectionId && "selected"}>${name} ${url}</option>`,
-  );
+  const forges = connections.map(({ id, name, url }): Choice => [withPrefix("ot", id), `${name} ${url}`]);
   const triggers = triggersOf(workspace);
   const lines = (label: string, name: "trigger-patterns" | "trigger-prefixes"): Html =>
-    html`<label>${label} <textarea name="lines:attributes.${name}" rows="2" spellcheck="false">${triggers[name].join("\n")}</textarea></label>`;
-  const fields = html`<label>Forge <select name="text:attributes.vcs-repo.oauth-token-id">${options}</select></label>
+    field(label, textArea(`lines:attributes.${name}`, triggers[name].join("\n"), 2));
+  const fields = html`${choiceField("Forge", "vcs-repo.oauth-token-id", forges, link && withPrefix("ot", link.connectionId))}
     <div class="row">${textField("Repository, as OWNER/NAME", "vcs-repo.identifier", link?.identifier)}
       ${textField("Branch, if not the default", "vcs-repo.branch", link?.branch)}</div>
     ${textField("Working directory", "working-directory", workspace.workingDirectory)}
@@ -80,12 +77,12 @@ async function linkForm(request: WorkspacePageRequest, link: DescribedLink | und
     ${switchField("Skip commits that cannot affect this workspace", "file-triggers-enabled", triggers["file-triggers-enabled"])}
     <div class="row">${lines("Trigger patterns (optional, one a line)", "trigger-patterns")}${lines("Trigger prefixes (optional, one a line)", "trigger-prefixes")}</div>`;
   const endpoint = `PATCH /workspaces/${workspace.id}` as const;
-  // Sending an unchanged connection would forget the installation that a client has named it by.
-  const shown = { "vcs-repo.oauth-token-id": withPrefix("ot", link?.connectionId ?? "") };
-  const form = link
-    ? { heading: "Settings", button: "Save", shown }
-    : { heading: "Connect a repository", button: "Connect" };
-  const disconnect = { button: "Disconnect", question: `Disconnect ${workspace.name} from its repository?` };
+  const form = link ? { heading: "Settings", button: "Save" } : { heading: "Connect a repository", button: "Connect" };
+  const disconnect = {
+    button: "Disconnect",
+    question: `Disconnect ${workspace.name} from its repository?`,
+    dependsOn: link?.repositoryId,
+  };
   return html`${apiForm(request, endpoint, form, fields)}
     ${link && apiForm(request, endpoint, disconnect, html`<input type="hidden" name="null:attributes.vcs-repo">`)}`;
 }

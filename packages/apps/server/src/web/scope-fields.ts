@@ -4,9 +4,10 @@ import { may } from "../security/access.js";
 import type { WorkerScope } from "../store/pools.js";
 import { listProjects } from "../store/projects.js";
 import { findWorkspaces } from "../store/workspaces.js";
-import { field, hidden, switchField, textArea } from "./api-forms.js";
+import { checkBox, field, hidden, switchField, textArea } from "./api-forms.js";
 import type { Html } from "./layout.js";
 import type { OrganizationPageRequest } from "./organization-frame.js";
+import { shown } from "./shown-values.js";
 
 /** The fields of a form that says which workspaces may use some workers. */
 export async function scopeFields(request: OrganizationPageRequest, scope: WorkerScope): Promise<Html> {
@@ -48,10 +49,11 @@ async function projectsField(
   const name = "links:relationships.allowed-projects.data";
   const boxes = (await listProjects(database, organization)).map((project) => {
     const isChosen = ids.includes(project.id);
-    if (!may(token, "read-project", { project })) return isChosen && hidden(name, project.id);
-    return html`<label class="check"><input type="checkbox" name="${name}" value="${project.id}" ${isChosen && "checked"}> ${project.name}</label>`;
+    if (!may(token, "read-project", { project }))
+      return isChosen && html`${hidden(name, project.id)}${shown(name, project.id)}`;
+    return checkBox(project.name, name, project.id, isChosen);
   });
-  return html`<fieldset><legend>Allowed projects</legend>${hidden(name)}${boxes}</fieldset>`;
+  return html`<fieldset><legend>Allowed projects</legend>${boxes}</fieldset>`;
 }
 
 async function workspacesField(
@@ -64,7 +66,7 @@ async function workspacesField(
   const names = workspaces.map((workspace) => (may(token, "see", { workspace }) ? workspace.name : workspace.id));
   return field(
     label,
-    textArea(`workspaces:relationships.${relationship}.data`, names.join("\n"), 2),
+    textArea(`workspaces:relationships.${relationship}.data`, names.sort().join("\n"), 2),
     "One name a line.",
   );
 }

@@ -91,12 +91,6 @@ function settingsForm(request: WorkspacePageRequest): Html {
     ...(workspace.isDriftEnforced && executionMode !== "local" && { 0: "Daily, as the organization enforces" }),
   });
   const values = settingValues(workspace);
-  // Sending an unchanged mode would end its inheritance, and sending an unchanged version would pin it.
-  const shown = {
-    ...values,
-    "execution-mode": executionMode,
-    "drift-interval-seconds": seconds,
-  };
   const fields = html`<div class="row">${textField("Name", "name", name, "After a change, update the cloud block, and the data sources that read this state.")}
     ${textField("Description", "description", description)}</div>
     <div class="row">${choiceField("Execution mode", "execution-mode", [...new Set(["remote", "local", executionMode])], executionMode, "With local, the server only stores the state.")}
@@ -105,7 +99,7 @@ function settingsForm(request: WorkspacePageRequest): Html {
     ${textField("Version", "terraform-version", terraformVersion, "Runs behave like this release, and clients of another refuse to edit the state. With latest, the files and the client decide.")}</div>
     ${field("Drift checks", select("number:attributes.drift-interval-seconds", intervals, String(seconds)))}
     <div>${settingSwitches.map((each) => switchField(each.label, each.name, values[each.name] === true))}</div>`;
-  const form = { heading: "General", button: "Save", back: `/app/${organization}/:name/settings`, shown };
+  const form = { heading: "General", button: "Save", back: `/app/${organization}/:name/settings` };
   return apiForm(request, `PATCH /workspaces/${id}`, form, fields);
 }
 
@@ -151,5 +145,10 @@ function deleteForm(request: WorkspacePageRequest): Html {
     ${field(`Type ${name} to confirm`, html`<input required pattern="${name}" autocomplete="off">`)}`;
   const form = { opener: "Delete workspace", look: "danger", heading: `Delete ${name}`, button: "Delete" } as const;
   const back = tabPath(organization, "Workspaces");
-  return apiForm(request, `POST /workspaces/${id}/actions/safe-delete`, { ...form, back }, fields);
+  return apiForm(
+    request,
+    `POST /workspaces/${id}/actions/safe-delete`,
+    { ...form, back, dependsOn: resourceCount },
+    fields,
+  );
 }

@@ -30,9 +30,8 @@ export function forgetSecretButton(request: AuthenticatedRequest, workspaceId: s
 }
 
 export function variableButtons(request: AuthenticatedRequest, path: `/${string}`, variable: Variable): Html {
-  const { id, key, category, description, isHcl: hcl, isSensitive: sensitive } = variable;
-  const shown = { key, category, description, hcl, sensitive, value: sensitive ? "" : variable.value };
-  const form = { opener: "Edit", look: "quiet", heading: `Edit ${key}`, button: "Save", shown } as const;
+  const { id, key } = variable;
+  const form = { opener: "Edit", look: "quiet", heading: `Edit ${key}`, button: "Save" } as const;
   return html`<div class="row end">${apiForm(request, `PATCH ${path}/${id}`, form, variableFields(variable))}
     ${deleteButton(request, `${path}/${id}`, key)}</div>`;
 }

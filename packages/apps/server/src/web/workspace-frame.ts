@@ -112,7 +112,6 @@ async function newRunButton(request: WorkspacePageRequest): Promise<Html | false
     look: "primary",
     heading: "New run",
     button: "Start",
-    shown: { "include-readers": false },
   } as const;
   const runFields = html`${textField("Message (optional)", "message")}
     ${field("Kind", select("choice:attributes", runKinds))}
@@ -137,7 +136,8 @@ async function lockNotice(request: WorkspacePageRequest): Promise<Html | false> 
   const question = "Unlock only if the holder has stopped. Otherwise two runs can change the same objects.";
   const isOwn = may(token, "lock", request) && (await holdsLock(database, workspace, token));
   const [action, button] = isOwn ? ["unlock", "Unlock"] : ["force-unlock", "Force unlock"];
-  const unlock = apiForm(request, `POST /workspaces/${id}/actions/${action}`, { button, question });
+  const form = { button, question, dependsOn: [lockHolder, lockReason] };
+  const unlock = apiForm(request, `POST /workspaces/${id}/actions/${action}`, form);
   const text = html`Locked by <b>${lockHolder}</b>${lockReason && `: ${lockReason}`}`;
   return notice("neutral", text, (isOwn || may(token, "admin", request)) && unlock);
 }

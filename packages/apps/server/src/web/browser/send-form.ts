@@ -12,7 +12,8 @@ export async function sendForm(form: HTMLFormElement, button: HTMLElement | null
       if (button?.textContent === "Save") sessionStorage.setItem("saved", "");
       return location.assign(response.url);
     }
-    if (response.status === 401) return location.reload();
+    if (response.status === 401)
+      return showProblem(form, "Your session has ended. Sign in again in another tab, and then try again here.");
     const main = new DOMParser().parseFromString(await response.text(), "text/html").querySelector("main");
     if (response.ok && main !== null) document.querySelector("main")?.replaceWith(main);
     else showProblem(form, main?.querySelector("p")?.textContent ?? response.statusText);

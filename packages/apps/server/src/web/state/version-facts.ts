@@ -3,7 +3,7 @@ import { runPath } from "../../runs/notify.js";
 import { may } from "../../security/access.js";
 import { findRuns } from "../../store/runs.js";
 import type { StateVersion } from "../../store/state-versions.js";
-import { apiForm, fixedLink } from "../api-forms.js";
+import { hidden } from "../api-forms.js";
 import { workspacePath } from "../describe.js";
 import { badge, type Html } from "../layout.js";
 import { loadWording, triggerMessagesOf } from "../wording.js";
@@ -45,18 +45,12 @@ export function restoreButton(
 ): Html | false {
   const { workspace, token } = request;
   if (id === workspace.stateVersionId || !may(token, "write-state", { workspace })) return false;
-  const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
   const buttons = {
-    row: { button: "Restore", look: "quiet" },
+    row: "Restore",
     // Beside the change of one object, "Restore" would seem to concern only that object.
-    history: { button: "Restore the whole state", look: "quiet" },
-    page: { button: `Restore serial ${serial}` },
-  } as const;
-  const form = { ...buttons[place], question, back: `${workspacePath(workspace)}/states` };
-  return apiForm(
-    request,
-    `PATCH /workspaces/${workspace.id}/state-versions`,
-    form,
-    fixedLink(id, "rollback-state-version"),
-  );
+    history: "Restore the whole state",
+    page: `Restore serial ${serial}`,
+  };
+  return html`<form action="${workspacePath(workspace)}/states/${id}/restore">${hidden("seen", workspace.stateVersionId ?? "")}
+    <button class="${place !== "page" && "quiet"}">${buttons[place]}</button></form>`;
 }
