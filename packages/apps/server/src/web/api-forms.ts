@@ -62,6 +62,12 @@ export function textField(label: string, attribute: string, value = "", help?: s
   return field(label, html`<input name="${name}" value="${value}" autocomplete="off">${record}`, help);
 }
 
+/** It is always empty, and an edit that leaves it so keeps the stored secret. */
+export function secretField(label: string, attribute: string, help?: string): Html {
+  const name = `text:attributes.${attribute}`;
+  return field(label, html`<input type="password" name="${name}" autocomplete="new-password">${shown(name)}`, help);
+}
+
 /** Browsers drop one line break after the opening tag. */
 export function textArea(name: string, value = "", rows = 3): Html {
   return html`<textarea name="${name}" rows="${rows}" spellcheck="false" autocomplete="off">${`\n${value}`}</textarea>${shown(name, value)}`;

@@ -9,6 +9,7 @@ import { apiForm, choiceField, deleteButton, field, hidden, textArea, textField 
 import { connectionNotices } from "./forge-notices.js";
 import { type Html, notice, table } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab } from "./organization-frame.js";
+import { shown } from "./shown-values.js";
 import { knownHostSection, sshKeySection } from "./ssh-key-forms.js";
 
 export const forgesPage: Route = route("GET /app/:organization/@forges", "read", organizationMember, showForges);
@@ -71,8 +72,8 @@ function readableField(patterns: readonly string[]): Html {
 }
 
 function tokenField(): Html {
-  const control = html`<input type="password" name="text:attributes.oauth-token-string" required autocomplete="off">`;
-  return field("Access token", control);
+  const name = "text:attributes.oauth-token-string";
+  return field("Access token", html`<input type="password" name="${name}" required autocomplete="off">${shown(name)}`);
 }
 
 function keyField(): Html {

@@ -17,6 +17,7 @@ import {
   deleteButton,
   field,
   itemsField,
+  secretField,
   switchField,
   textArea,
   textField,
@@ -34,7 +35,7 @@ export const notificationPage: Route = route(
     const rows = await Promise.all(webhooks.map((webhook) => rowOf(request, webhook)));
     const warnings = await Promise.all(webhooks.map((webhook) => mailWarnings(request, webhook)));
     const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Format", "destination-type", [...webhookFormats, "email"])}</div>
-      ${textField("URL", "url", "", "For every format but email.")}${secretField("Optional. It signs each request to the URL.")}
+      ${textField("URL", "url", "", "For every format but email.")}${secretField("Signing secret", "token", "Optional. It signs each request to the URL.")}
       ${recipientsField([])}${eventsField([])}`;
     const body = html`${warnings.flat()}${table(["Name", "Events", "Last delivery", ""], rows, "Nobody is notified.")}
       ${apiForm(request, `POST /workspaces/${id}/notification-configurations`, { heading: "New notification", button: "Create" }, fields)}`;
@@ -76,23 +77,13 @@ function buttons(request: WorkspacePageRequest, webhook: Webhook, target: Webhoo
   const destination =
     format === "email"
       ? recipientsField(target.addresses ?? [])
-      : html`${textField("URL", "url", target.url)}${secretField(secretHelp)}`;
+      : html`${textField("URL", "url", target.url)}${secretField("Signing secret", "token", secretHelp)}`;
   const fields = html`${textField("Name", "name", name)}${destination}${eventsField(webhook.triggers)}
     ${switchField("Send notifications", "enabled", isEnabled)}`;
-  const form = {
-    opener: "Edit",
-    look: "quiet",
-    heading: `Edit ${name}`,
-    button: "Save",
-  } as const;
+  const form = { opener: "Edit", look: "quiet", heading: `Edit ${name}`, button: "Save" } as const;
   return html`<div class="row end">${apiForm(request, `PATCH ${path}`, form, fields)}
     ${apiForm(request, `POST ${path}/actions/verify`, { button: "Send a test", look: "quiet" })}
     ${deleteButton(request, path, workspaceId === null ? `${name} from the whole organization` : name)}</div>`;
-}
-
-function secretField(help: string): Html {
-  const control = html`<input type="password" name="text:attributes.token" autocomplete="new-password">`;
-  return field("Signing secret", control, help);
 }
 
 function recipientsField(addresses: readonly string[]): Html {
