@@ -15,7 +15,7 @@ export function formsIn(page: string) {
       const label = /<label>([^<]*)$/.exec(form.slice(0, index))?.[1] ?? "";
       const [name, type] = [attribute(tag, "name"), attribute(tag, "type")];
       const isSent = type !== "checkbox" || / checked/.test(tag);
-      return { name, type, label, isSent, value: decoded(content ?? attribute(own, "value")) };
+      return { name, type, label, isSent, value: decoded(content ?? attribute(own, "value")?.replace(/[\r\n]/g, "")) };
     }).filter(({ name }) => name !== undefined);
     const fields = new URLSearchParams(controls.filter(({ isSent }) => isSent).map(({ name, value }) => [name, value]));
     const title = decoded((/<h2>([^<]*)/.exec(form) ?? /<button[^>]*>([^<]*)/.exec(form))?.[1]);

@@ -71,10 +71,12 @@ function inheritedAccess(team: Team, scope: Scope): readonly Html[] {
   ];
 }
 
-function buttons(request: AuthenticatedRequest, place: Place, { id, rights }: TeamAccess, name: string): Html {
+function buttons(request: AuthenticatedRequest, place: Place, { id, level, rights }: TeamAccess, name: string): Html {
   const path = `/team-${place}s/${id}` as const;
   const form = { opener: "Customize", look: "quiet", heading: `Custom access of ${name}`, button: "Save" } as const;
-  return html`<div class="row end">${apiForm(request, `PATCH ${path}`, form, customFields(place, rights))}${deleteButton(request, path, `the access of ${name}`)}</div>`;
+  const loss = html`<p>Saving a change replaces the level ${level}. Custom access cannot change the settings of a workspace.</p>`;
+  const fields = html`${(level === "admin" || level === "maintain") && loss}${customFields(place, rights)}`;
+  return html`<div class="row end">${apiForm(request, `PATCH ${path}`, form, fields)}${deleteButton(request, path, `the access of ${name}`)}</div>`;
 }
 
 /** The API refuses rights beside another level, so custom access has forms of its own. */

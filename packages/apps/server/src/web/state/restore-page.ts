@@ -10,7 +10,7 @@ import { apiForm, fixedLink } from "../api-forms.js";
 import { workspacePath } from "../describe.js";
 import { type Html, notice } from "../layout.js";
 import { sendTab, type WorkspacePageRequest } from "../workspace-frame.js";
-import { viewVersions } from "./view-versions.js";
+import { openVersions } from "./view-versions.js";
 
 type VersionPageRequest = WorkspacePageRequest & { readonly version: StateVersion };
 
@@ -49,9 +49,11 @@ async function forgottenObjects(request: VersionPageRequest, currentId: string):
   const lacked = new Set(lackedObjects(current, earlier));
   if (lacked.size === 0) return html`<p>That version has every object of the current state.</p>`;
   // The viewer hides the keys that come from secrets.
-  const { viewer, contents } = await viewVersions(request, [request.version.id]);
-  const entries = [...(contents.get(currentId)?.entries.values() ?? [])];
-  const forgotten = entries.filter(({ address }) => lacked.has(address.replace(/ \(deposed[^()]*\)$/, "")));
+  const versions = await openVersions(request);
+  const viewer = versions.viewer([]);
+  const forgotten = [...versions.current.entries.values()].filter(({ address }) =>
+    lacked.has(address.replace(/ \(deposed[^()]*\)$/, "")),
+  );
   const addresses = abridge(forgotten.map((entry) => viewer.address(entry)).sort(), mostAddresses);
   return html`<p><b>That version lacks these objects.</b> They would go on existing, and the state would forget them:</p>
     <ul>${addresses.map((address) => html`<li><code class="value">${address}</code></li>`)}</ul>`;
