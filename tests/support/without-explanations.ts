@@ -11,17 +11,29 @@ export function withoutExplanations(output: unknown): unknown;
 export function withoutExplanations(output: unknown): unknown {
   if (typeof output === "string") {
     // Only landform's `init` has a dialect to explain.
-    const text = output.replace(/^Using the dialect .*\n/m, "");
+    const text = output
+      .replace(/^Using the dialect .*\n/m, "")
+      .replaceAll(jsonInputs, "")
+      .replaceAll(inputsParagraph, "");
     return withoutParagraphs(withoutAdvice(text.replaceAll(jsonDetail, '"detail":""').replaceAll(slowLock, "")));
   }
   if (Array.isArray(output)) return output.map(withoutExplanations);
   if (typeof output !== "object" || output === null || Object.getPrototypeOf(output) !== Object.prototype)
     return output;
-  const entries = Object.entries(output).filter(([key]) => key !== "detail" || !("summary" in output));
+  const entries = Object.entries(output).filter(
+    ([key]) => !["detail", "landform_inputs"].includes(key) || !("summary" in output),
+  );
   return Object.fromEntries(entries.map(([key, value]) => [key, withoutExplanations(value)]));
 }
 
 const jsonDetail = /"detail": ?"(?:[^"\\]|\\.)*"/g;
+/** Only landform says where a value comes from. The lists in its groups hold strings and flat objects. */
+const jsonInputs = /,\s*"landform_inputs": ?\[(?:"(?:[^"\\]|\\.)*"|[^"[\]]|\[(?:"(?:[^"\\]|\\.)*"|[^"[\]])*\])*\]/g;
+const edge = String.raw`(?:\S*│\S* )?`;
+const inputsParagraph = new RegExp(
+  String.raw`^${edge}\n(?:${edge}(?:It (?:also )?fails in .*\.\n|(?:In .*, the|The) value (?:comes|is made) from:\n(?:${edge} {2}\S.*\n)+))+`,
+  "gm",
+);
 /** Either tool prints this only when the machine is busy. */
 const slowLock = /(?:Acquiring|Releasing) state lock\. This may take a few moments\.\.\.\n/g;
 const heading = /^(?:Error|Warning): /;

@@ -1,6 +1,6 @@
 import type { Type, Value } from "@landform/cty";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
-import type { TypeDefaults } from "@landform/hcl";
+import type { Expression, TypeDefaults } from "@landform/hcl";
 import type { CheckRule } from "./check-rule.js";
 
 /** A `variable` block: an input of a module. */
@@ -16,6 +16,8 @@ export interface VariableConfig {
   readonly parsing: VariableParsing;
   /** Already of `type`. None: a value must be given. */
   readonly default?: Value;
+  /** Where `default` is written. */
+  readonly defaultExpression?: Expression;
   /** Replaces the usual error if a root variable without a default gets no value. */
   readonly missingError?: Diagnostic;
   readonly description?: string;

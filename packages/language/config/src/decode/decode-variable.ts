@@ -28,6 +28,7 @@ export interface VariableBlock {
   readonly range: SourceRange;
   readonly type?: VariableType;
   readonly default?: Value;
+  readonly defaultExpression?: Expression;
   readonly description?: string;
   readonly sensitive?: boolean;
   readonly ephemeral?: boolean;
@@ -76,7 +77,7 @@ export function decodeVariable(block: Block, context: DecodeContext, diags: Diag
     name,
     range: block.headerRange,
     ...(type && { type }),
-    ...(defaultValue && { default: defaultValue }),
+    ...(defaultAttribute && defaultValue && { default: defaultValue, defaultExpression: defaultAttribute.expression }),
     ...(description !== undefined && { description }),
     ...(sensitive !== undefined && { sensitive }),
     ...(ephemeral !== undefined && { ephemeral }),

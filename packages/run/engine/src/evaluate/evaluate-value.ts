@@ -6,6 +6,7 @@ import type { BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import { checkArgumentsForDamage } from "./damaged-strings.js";
 import { reportDeprecated, reportDeprecatedArguments, type ValueUse } from "./deprecation.js";
+import { blaming } from "./failure.js";
 import type { ModuleScope } from "./module-scope.js";
 
 /** The value of `expression`; `undefined` when evaluating it reported an error. */
@@ -15,7 +16,7 @@ export function evaluateValue(
   diags: DiagnosticSink,
   use?: ValueUse,
 ): Value | undefined {
-  return orUndefined(diags, (found) => {
+  return orUndefined(blaming({ scope }, diags), (found) => {
     scope.checks?.expressions([expression], found);
     return found.hasErrors
       ? dynamicUnknown
@@ -46,7 +47,7 @@ export function evaluateBody(
   diags: DiagnosticSink,
   address?: string,
 ): Value | undefined {
-  return orUndefined(diags, (found) => {
+  return orUndefined(blaming({ scope }, diags), (found) => {
     const inner = scope.checks === undefined ? scope : scope.checks.body(body, schema, found);
     if (inner === undefined) return dynamicUnknown;
     const value = decodeBody(body, schema, inner, found);

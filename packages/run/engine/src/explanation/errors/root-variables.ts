@@ -1,6 +1,7 @@
 import type { VariableConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { memoize } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
 import type { VariablePlace, VariableSource } from "@landform/plan";
 import type { Selector } from "../../evaluate/selector.js";
 import { sourceOfPart } from "../../evaluate/variable-sources.js";
@@ -29,16 +30,16 @@ export function rootVariableSources(
   if (inputs === undefined) return nameless(way);
   const { name } = variable;
   const given = inputs.variables.get(name);
+  const inFile = (written: Expression) =>
+    select(sourceAt(treeOfExpression(written), { ...way, place: lineOf(written.range), path: [name] }), selector);
   if (given === undefined) {
-    if (!isOwnFile(variable.range.filename, context)) return [];
-    const tree = treeOfValue(variable.default);
-    return select(sourceAt(tree, { ...way, place: lineOf(variable.range), path: [name] }), selector);
+    const { defaultExpression } = variable;
+    if (defaultExpression === undefined) return nameless(way);
+    return isOwnFile(defaultExpression.range.filename, context) ? inFile(defaultExpression) : [];
   }
   const { expression, source, range, value } = given;
   if (expression !== undefined) {
-    if (!isOwnFile(expression.range.filename, context)) return nameless(way);
-    const place = lineOf(expression.range);
-    return select(sourceAt(treeOfExpression(expression), { ...way, place, path: [name] }), selector);
+    return isOwnFile(expression.range.filename, context) ? inFile(expression) : nameless(way);
   }
   const inValue = (place: NonNullable<Source["place"]>, path: Selector) =>
     select(sourceAt(knownTree(value), { ...way, place, path }), selector);

@@ -44,7 +44,7 @@ export function locate(error: Diagnostic, failed: Failure): Located | undefined 
 }
 
 function blockOf(failed: Failure, module: LiveModule): ResourceConfig | ModuleCall | undefined {
-  if ("variable" in failed) return undefined;
+  if (!("body" in failed || "expression" in failed)) return undefined;
   const { managedResources, dataResources, ephemeralResources, moduleCalls } = module.node.module;
   const blocks = [managedResources, dataResources, ephemeralResources, moduleCalls].flatMap((all) => [...all.values()]);
   if ("body" in failed) return blocks.find(({ body }) => body === failed.body);
@@ -86,6 +86,7 @@ function tracePlaces(located: Located, follower: Follower): readonly InputPlace[
     const sources = sourcesOf(argumentsAt(failed.body, failed.type, failed.path, context), site, follower);
     return choosePlaces(sources, { message: quotingPart(error, failed.path) });
   }
+  if (!("expression" in failed)) return [];
   const { extra } = error;
   if (extra?.kind !== "expression" || !(extra.causedByUnknown || extra.causedBySensitive))
     return placesOfExpression(failed, located, follower);

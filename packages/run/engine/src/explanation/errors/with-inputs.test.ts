@@ -9,7 +9,12 @@ const onlyInstance = "It fails in module.m.";
 
 it.each([
   ["an argument", call('cidr = "x"'), host, from("main.tf line 3: cidr")],
-  ["a default of the root", `variable "a" { default = "x" }\n${call("cidr = var.a")}`, host, from("main.tf line 1: a")],
+  [
+    "a default of the root",
+    `variable "a" {\ndefault = [\n"x",\n]\n}\n${call("cidr = var.a[0]")}`,
+    host,
+    from("main.tf line 3: a[0]"),
+  ],
   [
     "several sources",
     `locals {\na = "x"\nb = "y"\n}\n${call('cidr = "${local.a}-${local.b}"')}`,
@@ -72,6 +77,7 @@ it.each([
   ],
   ["no constant of the failing module", call(""), 'locals {\na = "x"\nb = cidrhost(local.a, 1)\n}', onlyInstance],
   ["no value for a mistake in the code", call("a = 1"), 'variable "a" {}\nlocals { b = uper(var.a) }', onlyInstance],
+  ["the instance of an error without a value", call(""), 'resource "test_network" "a" { cdir = 1 }', onlyInstance],
   ["nothing that the error shows", 'locals { a = cidrhost("x", 1) }', "", ""],
   ["no argument that a provider's error shows", `resource "test_network" "a" { cidr = "${badRange}" }`, "", ""],
 ])("names %s", async (_, main, child, want) => {
