@@ -103,7 +103,9 @@ describe.skipIf(!havePostgres)(`no page undoes a change that it has not shown ($
   });
 
   it("returns the input of a refused form, but no secret", async () => {
-    const isSecret = ({ type, label }) => type === "password" || /private key|value|URL|exact text/i.test(label);
+    // An address can have credentials in it, and host keys share their field's name with private ones.
+    const isSecret = ({ type, label }) =>
+      type === "password" || /private key|host keys|value|URL|^address|exact text/i.test(label);
     let secrets = 0;
     for (const form of new Map(all.map((each) => [each.title, each])).values()) {
       const texts = form.controls.filter(({ name, type }) => /^(text|lines|body):/.test(name) && type !== "hidden");
