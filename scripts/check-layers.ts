@@ -146,7 +146,7 @@ const recursions = [
   { name: "evaluation", files: /^packages\/language\/hcl\/src\/evaluate\// },
   { name: "body content", files: /^packages\/language\/hcl\/src\/content\// },
   { name: "decoding of nested blocks", files: /^packages\/language\/lang\/src\/decode-/ },
-  { name: "uses in expressions", files: /\/engine\/src\/explanation\/(?:find-uses|uses-in-calls)\.ts$/ },
+  { name: "uses in expressions", files: /\/engine\/src\/explanation\/(?:find-uses|exact-uses|uses-in-calls)\.ts$/ },
   { name: "origins of references", files: /\/engine\/src\/explanation\/(?:find|reference|resource)-origins\.ts$/ },
 ];
 
