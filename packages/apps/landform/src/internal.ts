@@ -1,7 +1,7 @@
 // For our packages above the library. The published package does not have this entry.
 
 export { type DialectName, dialectNamed, dialects, nameOf as nameOfDialect, usualReleases } from "@landform/dialect";
-export { findTiedChanges, noProgressErrors, type TiedChanges } from "@landform/engine";
+export { findTiedChanges, noProgressErrors, siblingsOfMembers, type TiedChanges } from "@landform/engine";
 export { formatJson, planDocument } from "@landform/json-output";
 export type { OtherWorkspaces, PlannedWorkspace, WorkspaceDependency } from "@landform/multi-root";
 export {

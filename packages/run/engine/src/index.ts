@@ -1,3 +1,4 @@
+export { siblingsOfMembers } from "./additions/rollouts/plan-rollouts.js";
 export { compareObjects } from "./additions/shared-objects/compare-objects.js";
 export { proofOfData } from "./additions/shared-objects/proof.js";
 export { sharedObjectProblems } from "./additions/shared-objects/report-collisions.js";

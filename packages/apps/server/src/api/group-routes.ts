@@ -11,7 +11,11 @@ import { knowledgeOfNames, waitAttribute } from "./run-resources.js";
 import { send, sendNothing } from "./send.js";
 
 /** With the `version` that a person has seen, an approval is refused if a plan has been replaced since. */
-const decisionDocument = z.object({ comment: z.string().max(1000).nullish(), version: z.string().optional() });
+const decisionDocument = z.object({
+  comment: z.string().max(1000).nullish(),
+  version: z.string().optional(),
+  warnings: z.array(z.string()).optional(),
+});
 
 /** Not in HCP Terraform. */
 export const groupRoutes: readonly Route[] = [
@@ -23,12 +27,13 @@ export const groupRoutes: readonly Route[] = [
   ...groupDecisions.map((decision) =>
     route(`POST /run-groups/:group/actions/${decision}`, "apply", inGroup, async (request) => {
       const { database, view, token, trail } = request;
-      const { comment, version: seenVersion } = await readDocument(request, decisionDocument);
+      const { comment, version: seenVersion, warnings } = await readDocument(request, decisionDocument);
       trail.links = await decideGroup(database, view.group.id, {
         decision,
         token,
         comment: comment ?? "",
         seenVersion,
+        seenWarnings: warnings,
       });
       return sendNothing(request, 202);
     }),

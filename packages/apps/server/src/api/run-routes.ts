@@ -28,10 +28,14 @@ import { send, sendList, sendNothing, sendPage } from "./send.js";
 
 type RunCall = AuthenticatedRequest & InWorkspace & { readonly run: Run };
 
-/** With the `attempt` that a person has seen, an approval is refused if a later job has replaced the plan. */
+/**
+ * With the `attempt` that a person has seen, an approval is refused if a later job has replaced the plan. With the digests of
+ * a page's `warnings`, it is refused if the run has another one.
+ */
 const decisionDocument = z.object({
   comment: z.string().max(1000).nullish(),
   attempt: z.number().optional(),
+  warnings: z.array(z.string()).optional(),
   // Not in HCP Terraform. With it, a command says that a person has answered its prompt.
   prompted: z.boolean().optional(),
 });
@@ -118,7 +122,7 @@ export const runRoutes: readonly Route[] = [
   // `decide` asks for the right, which depends on the run's author. Asking for less here first would name the wrong one.
   ...decisions.map((decision) =>
     route(`POST /runs/:run/actions/${decision}`, "read", inRun, async (request) => {
-      const { comment, attempt: seenAttempt, prompted } = await readDocument(request, decisionDocument);
+      const { comment, attempt: seenAttempt, warnings, prompted } = await readDocument(request, decisionDocument);
       if (decision === "apply") refuseOutdatedClient(request.http.req);
       // Another client may have saved the plan.
       if (decision === "apply" && request.run.options.round?.remainder && isCommandWithoutRounds(request.http.req))
@@ -128,6 +132,7 @@ export const runRoutes: readonly Route[] = [
         token: request.token,
         comment: comment ?? "",
         seenAttempt,
+        seenWarnings: warnings,
         command: prompted ? undefined : commandOf(request),
       });
       return sendNothing(request, 202);

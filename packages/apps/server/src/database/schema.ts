@@ -171,7 +171,8 @@ export type GroupKind = "plan" | "apply";
 /** Why a member of a group is not planned: what it reads stays the same, a workspace above it has failed, or it allows no run. */
 export type MemberOutcome = "unchanged" | "held" | "refused";
 
-export type Cancellation = "requested" | "forced";
+/** `discarded`: a person has discarded a run that clients must see as canceled. */
+export type Cancellation = "requested" | "forced" | "discarded";
 
 export type Phase = "plan" | "apply";
 

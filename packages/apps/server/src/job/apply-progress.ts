@@ -1,5 +1,6 @@
-import type { LandformPlan, PlanDocument, ProjectEvent } from "landform";
-import { type ObjectProgress, objectActions, type StoredWaves } from "./protocol.js";
+import { parseAbsResourceInstance } from "@landform/addrs";
+import { LandformError, type PlanDocument, type ProjectEvent } from "landform";
+import { type ObjectProgress, objectActions } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
 const reportIntervalMs = 500;
@@ -41,8 +42,12 @@ export async function withProgress<T>(
     for (const object of objects.values()) if (object.state !== "done") set({ ...object, state: "done" });
     return result;
   } catch (error) {
-    // A read that fails has no event.
-    for (const object of objects.values()) if (object.state === "running") set({ ...object, state: "failed" });
+    const outcomes = outcomesIn(error);
+    for (const object of objects.values()) {
+      // A read that fails has no event.
+      const state = outcomes.get(object.address) ?? (object.state === "running" ? "failed" : object.state);
+      if (state !== object.state) set({ ...object, state });
+    }
     throw error;
   } finally {
     clearInterval(timer);
@@ -50,12 +55,17 @@ export async function withProgress<T>(
   }
 }
 
-/** The addresses have no secret keys, like those of the progress. */
-export function wavesOf({ rollouts }: LandformPlan): StoredWaves {
-  return {
-    version: 1,
-    rollouts: rollouts.map(({ waves }) => waves.map(({ members }) => members.map(({ address }) => address))),
-  };
+/** What the end of the log says about each object. A condition fails without an event, also after a finished change. */
+function outcomesIn(error: unknown): ReadonlyMap<string, "done" | "failed"> {
+  if (!(error instanceof LandformError)) return new Map();
+  const { done = [], failed = [] } = error.standing ?? {};
+  // The standing has no data sources.
+  const blamed = error.diagnostics.flatMap(({ severity, address }) => (severity === "error" && address) || []);
+  const failedReads = blamed.filter((address) => parseAbsResourceInstance(address)?.resource.mode === "data");
+  return new Map([
+    ...done.map((address) => [address, "done"] as const),
+    ...[...failed, ...failedReads].map((address) => [address, "failed"] as const),
+  ]);
 }
 
 /** Moving, importing and forgetting only edit the state, and so have no progress. */

@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { ApplySettings, LandformPlan, LandformProject, OpenOptions, PlanSettings } from "landform";
 import { addressesLeftToReplace, contentOf, declaredOptions, findTiedChanges, openIgnoring } from "landform/internal";
-import { wavesOf, withProgress } from "./apply-progress.js";
+import { withProgress } from "./apply-progress.js";
 import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
 import {
@@ -32,6 +32,7 @@ import {
 import { remainderOfPlan } from "./remainder.js";
 import { keepFilesForNextRound } from "./round-files.js";
 import { variableSourcesOf } from "./variable-sources.js";
+import { keepWaves } from "./waves.js";
 import { workerBackend } from "./worker-backend.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -182,6 +183,7 @@ async function continueApply(
   job.channel.log(
     "\nThe approval covers everything that is left, and the counts below are of that part. Continuing...\n\n",
   );
+  await keepWaves(job.channel, plan);
   const { warnings } = await withProgress(
     job.channel,
     plan.redactedJsonText({ secrets: job.task.secrets }),
@@ -226,7 +228,7 @@ async function keepPlan(
   if (planned && task.keepsReview)
     await keep("outputs", JSON.stringify({ version: 1, ...planned } satisfies StoredOutputs));
   if (task.keepsPlan) {
-    if (plan.rollouts.length > 0) await keep("waves", JSON.stringify(wavesOf(plan)));
+    await keepWaves(channel, plan);
     await keep("plan", await plan.bytes());
     await keep("directory", await packWork(root));
   }

@@ -143,10 +143,15 @@ export const artifactNames = [
 ] as const;
 export type ArtifactName = (typeof artifactNames)[number];
 
-/** The artifact `waves`. Each rollout is a list of waves, and each wave has the addresses of its members. */
+/**
+ * The artifact `waves`. Each rollout is a list of waves, and each wave has the addresses of its members and of their objects
+ * in `rollout_with`. The rollouts of a plan after an interruption follow those of the earlier plans.
+ */
 export interface StoredWaves {
   readonly version: 1;
   readonly rollouts: readonly (readonly (readonly string[])[])[];
+  /** The checks of a whole cluster. Releases up to 0.12 did not store them. */
+  readonly checks?: readonly string[];
 }
 
 /** The artifact `standing`: the sentences that end the log of a failed or interrupted apply. */

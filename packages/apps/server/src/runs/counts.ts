@@ -16,10 +16,19 @@ export async function countsWithEarlierRounds(store: Store, run: Run): Promise<P
   return all.length === 0 ? null : sumCounts(all);
 }
 
+/** What a run and its earlier rounds have applied. Null while none of their applies has ended. */
+export async function appliedWithEarlierRounds(store: Store, run: Run): Promise<PlanSummary | null> {
+  const rounds = [...(await earlierRounds(store, run)), run];
+  return rounds.some(hasEndedApply) ? appliedCounts(rounds) : null;
+}
+
+function hasEndedApply({ hasStartedApply, endedAt }: Run): boolean {
+  return hasStartedApply && endedAt !== null;
+}
+
 /** What the applies of `rounds` have done. A round that was only planned adds nothing. */
 export function appliedCounts(rounds: readonly Run[]): PlanSummary {
-  const ended = rounds.filter(({ hasStartedApply, endedAt }) => hasStartedApply && endedAt !== null);
-  return sumCounts(ended.flatMap((round) => countsOf(round) ?? []));
+  return sumCounts(rounds.filter(hasEndedApply).flatMap((round) => countsOf(round) ?? []));
 }
 
 /** End the log of a later round, whose job has counted only its own changes, with the total so far. */

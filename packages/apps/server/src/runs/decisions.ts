@@ -6,6 +6,7 @@ import { type Cause, recordEvent } from "../store/run-events.js";
 import { type Run, unfinishedRuns } from "../store/runs.js";
 import { haveSameHolder, type Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
+import { checkWarningsSeen } from "./approval-warnings.js";
 import { yieldToWaitingRuns } from "./approved/yield-to-newer.js";
 import { RunChange } from "./change-run.js";
 import { type Confirmer, checkPersonConfirms } from "./check-person-confirms.js";
@@ -55,6 +56,8 @@ export interface DecisionRequest {
   readonly comment: string;
   /** The run's `attempt` when the person looked at it. A later job may have replaced the plan. */
   readonly seenAttempt?: number | undefined;
+  /** The digests of the warnings on the person's page. Undefined for any other client. */
+  readonly seenWarnings?: readonly string[] | undefined;
   /** Set if a command sends the request, and has not said that a person has answered its prompt. */
   readonly command?: Confirmer | undefined;
 }
@@ -64,7 +67,7 @@ export function decide(database: Database, runId: string, request: DecisionReque
 }
 
 export async function decideIn(transaction: Transaction, runId: string, request: DecisionRequest): Promise<void> {
-  const { decision, token, comment, seenAttempt, command } = request;
+  const { decision, token, comment, seenAttempt, seenWarnings, command } = request;
   const change = await RunChange.begin(transaction, runId);
   if (change === undefined) throw new RequestError(404, "The run has been deleted.");
   const { run, workspace } = change;
@@ -76,6 +79,8 @@ export async function decideIn(transaction: Transaction, runId: string, request:
   if (!isPossible(decision, run)) throw impossible(decision, run);
   if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
     throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
+  if (decision === "apply" && seenWarnings !== undefined)
+    await checkWarningsSeen(transaction, [change], token, seenWarnings);
   if (decision === "apply" && seenAttempt === undefined) await checkRestoreSeen(change);
   if (decision === "apply" && command !== undefined) await checkPersonConfirms(change, command);
   if (decision === "apply") checkDestroyAllowed(workspace, run.options);
@@ -132,9 +137,11 @@ async function confirm(change: RunChange, cause: Cause): Promise<void> {
 }
 
 /** A client that waits for the apply would report success for a run that ends as `discarded`. */
-function discard(change: RunChange, cause: Cause): Promise<void> {
+async function discard(change: RunChange, cause: Cause): Promise<void> {
   const { holdReason, status } = change.run;
-  return holdReason === null && status !== "pending" ? change.end("discarded", cause) : endCanceled(change, cause);
+  if (holdReason === null && status !== "pending") return change.end("discarded", cause);
+  await change.update({ cancellation: "discarded" });
+  return endCanceled(change, cause);
 }
 
 async function cancel(change: RunChange, cause: Cause): Promise<void> {
@@ -154,6 +161,6 @@ async function forceCancel(change: RunChange, cause: Cause): Promise<void> {
 
 export async function endCanceled(change: RunChange, cause: Cause = {}): Promise<void> {
   await recoverRun(change);
-  await change.log("\nThe run has been canceled.\n");
+  await change.log(`\nThe run has been ${change.run.cancellation === "discarded" ? "discarded" : "canceled"}.\n`);
   await change.end("canceled", cause);
 }

@@ -20,6 +20,11 @@ export function isDiscardable(run: Run): boolean {
   return isConfirmable(run) || run.status === "pending";
 }
 
+/** The status for people. A discarded run that a client may be waiting for has the status `canceled` in the API. */
+export function shownStatus({ status, cancellation }: Run): RunStatus {
+  return cancellation === "discarded" ? "discarded" : status;
+}
+
 export function isCancelable(run: Run): boolean {
   return run.endedAt === null && !isConfirmable(run) && run.cancellation === null;
 }

@@ -26,7 +26,7 @@ import {
   saveTask,
 } from "../store/jobs.js";
 import { deleteJournalEntry, listJournal, readJournalEntry, writeJournalEntry } from "../store/journal.js";
-import { readArtifact, sealArtifact } from "../store/run-artifacts.js";
+import { readArtifact, saveArtifact, sealArtifact } from "../store/run-artifacts.js";
 import { appendLog, logLength } from "../store/run-logs.js";
 import { startProgress, updateProgress } from "../store/run-progress.js";
 import { findRun } from "../store/runs.js";
@@ -147,7 +147,9 @@ export class JobSession implements Session {
         return this.#read((store) => readArtifact(store, runId, request.name));
       case "writeArtifact": {
         const artifact = await sealArtifact(this.#database.keys, runId, request.name, body);
-        return this.#once(id, ({ transaction }) => saveJobArtifact(transaction, artifact));
+        // The page shows the waves of a continued apply while that runs.
+        const save = request.name === "waves" && this.#job.action === "continue" ? saveArtifact : saveJobArtifact;
+        return this.#once(id, ({ transaction }) => save(transaction, artifact));
       }
       case "startProgress":
         return this.#saveProgress(id, body, startProgress);

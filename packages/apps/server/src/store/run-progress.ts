@@ -9,7 +9,8 @@ export interface StoredProgress extends ObjectProgress {
   readonly changedAt: Date;
 }
 
-export type ProgressCounts = Readonly<Record<ObjectState, number>>;
+/** The states count the changes, as the log does. `rows` also counts the data sources. */
+export type ProgressCounts = Readonly<Record<ObjectState | "rows", number>>;
 
 /** PostgreSQL takes at most 65,535 parameters in one statement. */
 const rowsPerStatement = 5000;
@@ -90,17 +91,25 @@ export async function countProgress(
 ): Promise<ReadonlyMap<string, ProgressCounts>> {
   const groups = await store.query
     .selectFrom("runProgress")
-    .select((eb) => ["runId", "state", eb.fn.countAll<number>().as("count")])
+    .select((eb) => [
+      "runId",
+      "state",
+      eb.fn.countAll<number>().as("rows"),
+      eb.fn.countAll<number>().filterWhere("action", "<>", "read").as("changes"),
+    ])
     .where("runId", "=", anyOf(runIds))
     .groupBy(["runId", "state"])
     .execute();
   const counts = new Map<string, ProgressCounts>();
-  for (const { runId, state, count } of groups)
-    counts.set(runId, { waiting: 0, running: 0, done: 0, failed: 0, ...counts.get(runId), [state]: count });
+  for (const { runId, state, rows, changes } of groups) {
+    const before = counts.get(runId) ?? { waiting: 0, running: 0, done: 0, failed: 0, rows: 0 };
+    counts.set(runId, { ...before, [state]: changes, rows: before.rows + rows });
+  }
   return counts;
 }
 
-const isCreated = sql<boolean>`(action = 'create' AND state = 'done'
+/** An object whose postcondition has failed exists nevertheless. */
+const isCreated = sql<boolean>`(action = 'create' AND (state = 'done' OR done_steps >= 1)
   OR action = 'create-then-delete' AND done_steps >= 1 OR action = 'delete-then-create' AND done_steps >= 2)`;
 const isDestroyed = sql<boolean>`(action = 'delete' AND state = 'done'
   OR action = 'delete-then-create' AND done_steps >= 1 OR action = 'create-then-delete' AND done_steps >= 2)`;
@@ -127,6 +136,21 @@ export async function destroyedAddresses(store: Store, runId: string): Promise<r
     .orderBy("address")
     .execute();
   return rows.map(({ address }) => address);
+}
+
+/** Those of `addresses` that the page of an apply lists. */
+export async function listedAddresses(
+  store: Store,
+  runId: string,
+  addresses: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const rows = await store.query
+    .selectFrom("runProgress")
+    .select("address")
+    .where("runId", "=", runId)
+    .where("address", "=", anyOf(addresses))
+    .execute();
+  return new Set(rows.map(({ address }) => address));
 }
 
 /** Whether an apply has got as far as its objects. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { waveOf } from "./run-waves.js";
 
 const members = ["a.node[1]", 'module.node["eu. west"]', "module.node[1]"];
-const waves = new Map(members.map((address, index) => [address, { number: index + 1, count: 3 }]));
+const waves = new Map(members.map((address, index) => [address, { first: { number: index + 1, count: 3 } }]));
 
 it.each([
   ["a.node[1]", 1],
@@ -12,5 +12,5 @@ it.each([
   ["a.node[10]", undefined],
   ["module.other.a.node[1]", undefined],
 ])("%s is in wave %s", (address, want) => {
-  expect(waveOf(waves, address)?.number).toBe(want);
+  expect(waveOf(waves, address)?.first.number).toBe(want);
 });

@@ -10,6 +10,7 @@ import {
 import { abridge } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
 import { readLosses } from "../runs/losses.js";
+import { shownStatus } from "../runs/status.js";
 import { withoutIds } from "../runs/words/phrase.js";
 import { readArtifact } from "../store/run-artifacts.js";
 import { listEvents, wasInterrupted } from "../store/run-events.js";
@@ -37,7 +38,7 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
   const hasStopped = run.hasStartedApply && (status === "canceled" || status === "errored");
   const standing = hasStopped ? (await readStanding(store, id)).map((line) => textWithoutInstanceKeys(line)) : [];
   if (status === "canceled" || status === "discarded")
-    return entry("skipped", `The run has been ${status}.`, ...standing);
+    return entry("skipped", `The run has been ${shownStatus(run)}.`, ...standing);
   if (status === "errored") {
     const errors = diagnostics.filter(({ severity }) => severity === "error");
     const reason = (await listEvents(store, id)).findLast(({ action }) => action === "errored")?.comment;

@@ -8,7 +8,7 @@ import { runPath } from "../runs/notify.js";
 import type { PageRequest } from "../store/pages.js";
 import { countProgress, listProgress, type ProgressCounts, type StoredProgress } from "../store/run-progress.js";
 import { readStanding } from "../store/run-standing.js";
-import { readWaves, type Waves, waveOf } from "../store/run-waves.js";
+import { readWaves, type Turn, type Waves, waveOf } from "../store/run-waves.js";
 import type { Run } from "../store/runs.js";
 import { formatDuration, objectCount } from "./describe.js";
 import { badge, type Html, live, notice, pager, type Tone, table } from "./layout.js";
@@ -34,12 +34,12 @@ const actions: Readonly<Record<ObjectAction, readonly [text: string, tone: Tone,
   keep: ["Keep", "neutral", ["Keeping", "Kept"]],
 };
 
-/** How far the apply has come with each object. The script keeps it current while the run applies. */
-export async function progressSection({ database, workspace, run }: RunPageRequest): Promise<Html | false> {
-  if (!run.hasStartedApply) return false;
-  const isLive = run.status === "applying";
+/** How far the apply has come with each object. The script keeps it current until the run ends. */
+export async function progressSection({ database, workspace, run }: RunPageRequest): Promise<Html> {
+  const isLive = run.endedAt === null;
+  if (!run.hasStartedApply) return live("progress", false, isLive);
   const counts = (await countProgress(database, [run.id])).get(run.id);
-  const total = counts ? totalOf(counts) : 0;
+  const total = counts?.rows ?? 0;
   const rest =
     total > rowsOnRunPage &&
     html`<p class="help">These are the first ${rowsOnRunPage} of ${objectCount(total)}. <a href="${runPath(workspace, run.id)}/objects">Show all</a></p>`;
@@ -48,7 +48,7 @@ export async function progressSection({ database, workspace, run }: RunPageReque
     html`${progressBar(counts)}${await objectTable(database, run, { number: 1, size: rowsOnRunPage })}${rest}`;
   const standing = run.endedAt === null ? [] : await readStanding(database, run.id);
   const stopped = standing.length > 0 && notice("bad", standing.join(" "));
-  return html`<section id="progress" aria-label="Progress" ${isLive && "data-live"}>${stopped}${content}</section>`;
+  return live("progress", html`<section aria-label="Progress">${stopped}${content}</section>`, isLive);
 }
 
 /** All objects of an apply, for a run that has too many for its own page. */
@@ -60,9 +60,9 @@ export const objectsPage: Route = route(
     const { database, run } = request;
     const counts = (await countProgress(database, [run.id])).get(run.id);
     const page = { ...pageRequest(request), size: rowsOnOwnPage };
-    const pages = pager(request, { ...page, items: [], total: counts ? totalOf(counts) : 0 });
+    const pages = pager(request, { ...page, items: [], total: counts?.rows ?? 0 });
     const content = html`${counts && progressBar(counts)}${await objectTable(database, run, page)}${pages}`;
-    return sendPart(request, "Objects of the apply", "objects", live("rows", content, run.status === "applying"));
+    return sendPart(request, "Objects of the apply", "objects", live("rows", content, run.endedAt === null));
   },
 );
 
@@ -74,7 +74,8 @@ async function objectTable(store: Store, run: Run, page: PageRequest): Promise<H
   return table(headings, rows, "There are no objects to show.", "objects", "compact");
 }
 
-export function progressBar(counts: ProgressCounts, length?: "short"): Html {
+export function progressBar(counts: ProgressCounts, length?: "short"): Html | false {
+  if (totalOf(counts) === 0) return false;
   const { done, failed } = counts;
   const text = html`<span>${done} of ${totalOf(counts)} done${failed > 0 && html`, <span class="bad">${failed} failed</span>`}</span>`;
   return html`<div class="progress"><progress value="${done}" max="${totalOf(counts)}" aria-label="Objects done"></progress>${!length && text}</div>`;
@@ -92,16 +93,24 @@ function rowOf(object: StoredProgress, waves: Waves, isLive: boolean): readonly 
   const wave = waveOf(waves, address);
   return [
     html`<code>${address}</code>`,
-    ...(waves.size > 0 ? [wave && `${wave.number} of ${wave.count}`] : []),
+    ...(waves.size > 0 ? [wave && waveText(wave)] : []),
     html`<span class="${tone}">${text}</span>`,
     stateBadge(object, isLive),
     timeMs >= 1000 && html`<span class="muted">${formatDuration(timeMs)}</span>`,
   ];
 }
 
+/** The log counts the remaining waves from 1 again after an interruption. */
+function waveText(turn: Turn): Html | string {
+  if (turn === "check") return "Between waves";
+  const [first, last] = [turn.first, turn.last].map(({ number, count }) => `${number} of ${count}`);
+  return html`${first}${first !== last && html` <span class="help">(${last} after the interruption)</span>`}`;
+}
+
 function stateBadge({ action, state, doneSteps }: StoredProgress, isLive: boolean): Html {
   const [, , first, second] = actions[action];
-  if (state === "done") return badge("good", second ? "Replaced" : first[1]);
+  const done = second ? "Replaced" : first[1];
+  if (state === "done") return badge("good", done);
   if (state === "running" && isLive) return badge("busy", (doneSteps > 0 && second ? second : first)[0]);
   const [tone, text] = (
     {
@@ -111,6 +120,8 @@ function stateBadge({ action, state, doneSteps }: StoredProgress, isLive: boolea
     } as const
   )[state];
   if (doneSteps === 0) return badge(tone, text);
+  if (second === undefined || doneSteps > 1)
+    return html`${badge(tone, text)} <span class="help">after it was ${done.toLowerCase()}</span>`;
   // Half of a replacement has happened, so the object is not as it was.
   const half = action === "delete-then-create" ? "The old one is destroyed" : "The new one is created";
   return html`${state === "waiting" && !isLive ? badge("attention", "Half done") : badge(tone, text)} <span class="help">${half}</span>`;

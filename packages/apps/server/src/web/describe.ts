@@ -1,7 +1,7 @@
 import { html } from "hono/html";
 import type { PlanSummary } from "landform";
 import type { Ingress, RunStatus, Tags } from "../database/schema.js";
-import { isHeldBack } from "../runs/status.js";
+import { isHeldBack, shownStatus } from "../runs/status.js";
 import type { Wait } from "../runs/waits.js";
 import type { Run } from "../store/runs.js";
 import type { Workspace } from "../store/workspaces.js";
@@ -32,7 +32,7 @@ export function statusBadge(run: Run): Html {
   if (status === "planned" && holdTone(run) === "bad") return badge("bad", statuses.planned[1]);
   if (endedAt === null && cancellation !== null) return badge("busy", "Canceling");
   if (status === "applied" && run.options.round?.remainder) return badge("neutral", "Round applied");
-  return badge(...statuses[status]);
+  return badge(...statuses[shownStatus(run)]);
 }
 
 export function changeCounts({ summary, hasChanges }: Run, length?: "short"): Html | string {

@@ -12,3 +12,7 @@ it.each([
 ])("the advice on %j has %j", (pending, want) => {
   expect(interruptionAdvice(pending).match(/-adopt|Import|Dismiss|creates them again/g)).toEqual(want);
 });
+
+it.each([true, false])("the advice starts with the run that holds the lock, if one does: %s", (isLocked) => {
+  expect(interruptionAdvice(doubtful("aws_vpc.a"), isLocked).startsWith("First discard")).toBe(isLocked);
+});

@@ -9,9 +9,9 @@ import { changeCounts, statusBadge, summaryCounts } from "./describe.js";
 import { type Html, live, table } from "./layout.js";
 
 /** All rounds of the apply that `run` belongs to, with the total of what they have done. */
-export async function roundList(store: Store, workspace: Workspace, run: Run): Promise<Html | false> {
+export async function roundList(store: Store, workspace: Workspace, run: Run): Promise<Html> {
   const rounds = [...(await earlierRounds(store, run)), run, ...(await laterRounds(store, run))];
-  if (rounds.length === 1) return false;
+  if (rounds.length === 1) return live("rounds", false, run.endedAt === null);
   const rows = rounds.map((round) => [
     round === run
       ? html`<b>Round ${roundNumber(round)}</b>`

@@ -6,14 +6,13 @@ import { inRun } from "../http/finders.js";
 import { validated, wholeNumber } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { limits } from "../limits.js";
-import { cautionsOf } from "../runs/behind/cautions.js";
+import { type ApprovalWarning, approvalWarnings } from "../runs/approval-warnings.js";
 import { goingBackWarning } from "../runs/behind/going-back.js";
 import { type Decision, isPossible, permittedDecisions } from "../runs/decisions.js";
-import { variablesChangedSince } from "../runs/frozen-variables.js";
 import { readLosses } from "../runs/losses.js";
 import { groupPath, runPath } from "../runs/notify.js";
 import { isRetryable } from "../runs/repeat-run.js";
-import { isConfirmable, isHeldBack, isStartedByCommit } from "../runs/status.js";
+import { hasPhaseEnded, isHeldBack, isStartedByCommit, shownStatus } from "../runs/status.js";
 import { waitOfRun } from "../runs/waits.js";
 import { may } from "../security/access.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
@@ -24,11 +23,12 @@ import type { Run } from "../store/runs.js";
 import { apiForm, fixedLink, hidden } from "./api-forms.js";
 import { objectsPage, progressSection } from "./apply-progress.js";
 import { uploadLine } from "./configuration-field.js";
+import { decisionForm, seenField, seenWarningsField } from "./decision-form.js";
 import { authorOf, changeCounts, statusBadge, statuses, trailTo, waitText } from "./describe.js";
 import { groupNotice } from "./group/group-links.js";
 import { holdTone } from "./hold-reason.js";
 import { interruptionNotice } from "./interruption-notice.js";
-import { type Html, notice, sendPage, table, time } from "./layout.js";
+import { type Html, live, notice, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
 import { commitLine } from "./repository-pages.js";
 import { roundList } from "./round-list.js";
@@ -61,18 +61,13 @@ export const runPages: readonly Route[] = [
     return http.body(logAsText(stored.toString()), 200, {
       "X-Log-Offset": String(offset + stored.length),
       "Content-Type": "text/plain; charset=utf-8",
-      "X-Run-Revision": revisionOf(run),
+      "X-Log-Complete": String(hasPhaseEnded(run, phase)),
     });
   }),
 ];
 
-/** The page loads itself again when this changes. */
-function revisionOf({ status, attempt, cancellation }: Run): string {
-  return `${status} ${attempt} ${cancellation}`;
-}
-
 async function showRun(request: RunPageRequest): Promise<Response> {
-  const { http, database, workspace, run } = request;
+  const { http, database, workspace, run, token } = request;
   // A button that may start a group leads here, and its plans are approved together on the group's page.
   const group =
     http.req.query("group") === undefined ? undefined : (await groupsOfRuns(database, [run.id])).get(run.id);
@@ -88,35 +83,37 @@ async function showRun(request: RunPageRequest): Promise<Response> {
   const isDriftFinding = workspace.drift?.runId === run.id && run.hasChanges;
   const configuration = await findConfiguration(database, run.configurationId);
   const goingBack = configuration && (await goingBackWarning(database, workspace, configuration));
-  const isToApply = endedAt === null && (run.kind === "apply" || run.kind === "saved");
   const losses = hasStartedApply ? await readLosses(database, run.id) : [];
   const events = (await listEvents(database, run.id)).filter(({ action }) => !action.endsWith("_queued"));
-  const caution = isToApply && goingBack === undefined ? await cautionOf(request) : undefined;
-  const warning = isToApply ? (goingBack ?? caution) : undefined;
-  const comments = events.map(({ comment }) => comment);
-  const wording = await loadWording(request, workspace.organization, [run.message, holdReason, warning, ...comments]);
+  const warnings = await approvalWarnings(database, request, token);
+  const texts = [...warnings.map(({ stored }) => stored), ...events.map(({ comment }) => comment)];
+  const wording = await loadWording(request, workspace.organization, [run.message, holdReason, ...texts]);
   const inputs = await inputsOfPage(request);
-  const history = events.map((event) => eventRow(event, wording));
-  const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
+  const history = events.map((event) => eventRow(event, run, wording));
+  const heading = html`<div class="heading">
       <div><h1>${wording.linkedTitle(run)} ${statusBadge(run)}</h1>
         <p class="muted">${authorOf(run, configuration?.ingress)} · ${time(run.createdAt)}${optionsOf(run)}<br>${runFacts(run, events)}</p></div>
       <div class="row">${changeCounts(run)}${retryButton(request)}${configuration && goingBack !== undefined && goBackButton(request, configuration)}${isDriftFinding && fixDriftButton(request)}</div>
     </div>
-    ${await commitLine(request)}${configuration && (await uploadLine(request, configuration))}${await groupNotice(request)}${await roundList(database, workspace, run)}
-    ${isConfirmable(run) && holdReason !== null && html`<div class="notice ${holdTone(run)}" role="alert"><span class="value">${wording.reason(holdReason)}</span></div>`}
-    ${warning !== undefined && notice("attention", wording.reason(warning))}
-    ${isHeldBack(run) && notice("neutral", wording.reason(holdReason ?? ""))}${inputs.warning}
-    ${await waitingNotice(request)} ${await variablesNotice(request)} ${await decisionForm(request)}
-    ${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
-    ${losses.map(({ severity, summary, detail }) => html`<pre class="notice ${severity === "error" ? "bad" : "attention"}">${summary}\n\n${detail}</pre>`)}
+    ${await commitLine(request)}${configuration && (await uploadLine(request, configuration))}${await groupNotice(request)}`;
+  const notices = html`${warnings.map((each) => warningNotice(each, run, wording))}${seenWarningsField(warnings)}
+    ${isHeldBack(run) && notice("neutral", wording.reason(holdReason ?? ""))}${inputs.warning}${await waitingNotice(request)}`;
+  const aftermath = html`${workspace.latestRunId === run.id && status !== "planned" && (await interruptionNotice(request))}
+    ${losses.map(({ severity, summary, detail }) => html`<pre class="notice ${severity === "error" ? "bad" : "attention"}">${summary}\n\n${detail}</pre>`)}`;
+  // The page is never loaded again. Each part changes by itself, so the reader keeps the place and the keyboard.
+  const isLive = endedAt === null;
+  const part = (id: string, content: Html | false): Html => live(id, content, isLive);
+  const body = html`${part("run", heading)}${await roundList(database, workspace, run)}
+    ${part("warnings", notices)}${decisionForm(request, await decisionButtons(request), isLive)}
+    ${part("aftermath", aftermath)}
     ${await progressSection(request)}
-    ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
-    ${inputs.changes}
-    ${showsPlan && plan}
-    ${hasStartedApply && status === "planned" && log("apply", "Apply log", false)}
-    ${log("plan", "Plan log", !showsPlan)}
-    ${inputs.section}
-    <h2>History</h2>${table(["When", "What", "Who", "Comment"], history, "")}`;
+    ${part("apply-log", hasStartedApply && status !== "planned" && log("apply", "Apply log", true))}
+    ${part("since-approval", inputs.changes)}
+    ${part("plan", html`${showsPlan && plan}${seenField("number:/attempt", run.attempt)}`)}
+    ${part("earlier-log", hasStartedApply && status === "planned" && log("apply", "Apply log", false))}
+    ${part("plan-log", log("plan", "Plan log", !showsPlan))}
+    ${part("run-inputs", inputs.section)}
+    <h2>History</h2>${part("history", table(["When", "What", "Who", "Comment"], history, ""))}`;
   return sendPage(request, { title: `${wording.title(run)} · ${workspace.name}`, trail: trailTo(workspace), body });
 }
 
@@ -130,22 +127,14 @@ function optionsOf({ options: { mode, targets, replace, refresh } }: Run): strin
   return flags.length === 0 ? "" : ` · ${flags.join(" ")}`;
 }
 
-async function cautionOf({ database, run, workspace }: RunPageRequest): Promise<string | undefined> {
-  const caution = run.hasStartedApply ? undefined : (await cautionsOf(database, [workspace])).get(workspace.id);
-  return caution === undefined || run.holdReason?.includes(caution) ? undefined : caution;
+function warningNotice({ kind, stored }: ApprovalWarning, run: Run, wording: Wording): Html {
+  if (kind !== "hold") return notice("attention", wording.reason(stored));
+  return html`<div class="notice ${holdTone(run)}" role="alert"><span class="value">${wording.reason(stored)}</span></div>`;
 }
 
 async function waitingNotice({ database, run, workspace }: RunPageRequest): Promise<Html | false> {
   const wait = await waitOfRun(database, run, workspace);
   return wait !== undefined && notice("busy", waitText(wait));
-}
-
-async function variablesNotice({ database, run, workspace, token }: RunPageRequest): Promise<Html | false> {
-  if (run.status !== "planned" && run.status !== "planned_and_saved") return false;
-  const changed = await variablesChangedSince(database, run.id, workspace);
-  const names = may(token, "read-variables", { workspace }) ? ` (${changed.join(", ")})` : "";
-  const text = `Variables have changed since this run started${names}. It applies the earlier values: for the present ones, start a new run.`;
-  return changed.length > 0 && notice("attention", text);
 }
 
 const buttons: Readonly<Record<Decision, string>> = {
@@ -155,20 +144,12 @@ const buttons: Readonly<Record<Decision, string>> = {
   "force-cancel": "Force cancel",
 };
 
-/** The disabled button is the form's default, so Enter in the comment decides nothing. */
-async function decisionForm({ http, database, run, workspace, token }: RunPageRequest): Promise<Html | false> {
+async function decisionButtons({ database, run, workspace, token }: RunPageRequest): Promise<readonly Html[]> {
   const permitted = await permittedDecisions(database, token, workspace, run);
-  const offered = permitted.filter((decision) => isPossible(decision, run));
   const texts = run.options.mode === "destroy" ? { ...buttons, apply: "Approve and destroy" } : buttons;
   const button = (decision: Decision): Html =>
     html`<button name="endpoint" value="POST /runs/${run.id}/actions/${decision}" class="${decision === "apply" && "primary"}">${texts[decision]}</button>`;
-  return (
-    offered.length > 0 &&
-    html`<form class="row decision" method="post" action="/forms">
-      ${hidden("back", http.req.path)}${hidden("number:/attempt", run.attempt)}<button disabled hidden></button>
-      <input name="text:/comment" maxlength="1000" placeholder="Comment (optional)" aria-label="Comment">${offered.map(button)}
-    </form>`
-  );
+  return permitted.filter((decision) => isPossible(decision, run)).map(button);
 }
 
 /** An applied run of an older commit can be repeated, and the button says what that does. */
@@ -203,7 +184,8 @@ const eventTexts: ReadonlyMap<string, string> = new Map([
 /** The server writes this comment in the name of the person who has put another run first. */
 const putFirstPattern = /^run-\w+ was put first\.$/;
 
-function eventRow({ action, actor, comment, createdAt }: RunEvent, wording: Wording): readonly unknown[] {
+function eventRow({ action, actor, comment, createdAt }: RunEvent, run: Run, wording: Wording): readonly unknown[] {
   const text = actor === null || putFirstPattern.test(comment) ? wording.reason(comment) : wording.typed(comment);
-  return [time(createdAt), eventTexts.get(action), actor, comment && html`<span class="value">${text}</span>`];
+  const what = eventTexts.get(action === "canceled" ? shownStatus(run) : action);
+  return [time(createdAt), what, actor, comment && html`<span class="value">${text}</span>`];
 }

@@ -39,7 +39,7 @@ main { max-width: 1240px; margin: 0 auto; padding: 20px 24px 48px; }
 .heading { display: flex; flex-wrap: wrap; gap: 12px; justify-content: space-between; align-items: center; margin-bottom: 16px; }
 .heading p { margin: 2px 0 0; }
 .row { display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: center; }
-#actions { display: contents; }
+#actions, #buttons { display: contents; }
 .row.end { justify-content: end; }
 .row.below { margin-top: 12px; }
 .tabs { display: flex; gap: 22px; margin-bottom: 20px; overflow-x: auto; box-shadow: inset 0 -1px var(--line); white-space: nowrap; scrollbar-width: thin; }
@@ -171,6 +171,7 @@ body:has(:popover-open) { pointer-events: none; }
 .secret { padding: 10px; border-radius: 6px; background: var(--panel); overflow-wrap: anywhere; user-select: all; }
 .decision { margin-bottom: 16px; }
 .decision input { flex: 1; }
+.decision:not(:has(#buttons button, [placeholder]:not(:placeholder-shown))) { display: none; }
 
 details, .entries { margin-bottom: 12px; overflow: hidden; border: 1px solid var(--line); border-radius: 8px; }
 summary { padding: 8px 14px; background: var(--panel); font-weight: 600; cursor: pointer; }

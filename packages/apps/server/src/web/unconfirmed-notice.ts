@@ -1,13 +1,11 @@
-import { abridge } from "@landform/diagnostics";
 import { html } from "hono/html";
 import type { InWorkspace } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
 import { findUnconfirmed } from "../runs/interrupted-apply.js";
 import { may } from "../security/access.js";
+import { addressList } from "./address-list.js";
 import { apiForm, fixedLink } from "./api-forms.js";
 import { type Html, notice } from "./layout.js";
-
-const mostAddresses = 20;
 
 /** The objects that an apply has found wrong, with the button that accepts them as they are. */
 export async function unconfirmedNotice(request: AuthenticatedRequest & InWorkspace): Promise<Html | false> {
@@ -22,7 +20,7 @@ export async function unconfirmedNotice(request: AuthenticatedRequest & InWorksp
     lockHolder === null &&
     may(token, "write-state", { workspace }) &&
     apiForm(request, `POST /workspaces/${id}/actions/accept-objects`, { button: "Accept", question }, seen);
-  const items = abridge(addresses, mostAddresses).map((each, index) => html`${index > 0 && ", "}<code>${each}</code>`);
+  const items = await addressList(request, addresses);
   const text = html`<b>Objects are unconfirmed.</b> An apply found these wrong: ${items}. Each apply reads them again, until they are repaired or accepted.`;
   return notice("attention", text, button);
 }

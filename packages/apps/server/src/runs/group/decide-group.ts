@@ -3,6 +3,7 @@ import { RequestError } from "../../errors.js";
 import { groupForUpdate, updateMember } from "../../store/run-groups.js";
 import type { Token } from "../../store/tokens.js";
 import { lockWorkspaces } from "../../store/workspaces.js";
+import { checkWarningsSeen } from "../approval-warnings.js";
 import { decideIn } from "../decisions.js";
 import { groupVersionOf, mayApprove, membersAwaitingApproval } from "./describe-group.js";
 import { loadGroup } from "./load-group.js";
@@ -16,6 +17,8 @@ export interface GroupDecision {
   readonly comment: string;
   /** The group's `version` on the page that the person has reviewed. */
   readonly seenVersion: string | undefined;
+  /** The digests of the warnings on that page. */
+  readonly seenWarnings: readonly string[] | undefined;
 }
 
 /**
@@ -23,7 +26,7 @@ export interface GroupDecision {
  * Resolves to the IDs of the workspaces that the decision covers.
  */
 export function decideGroup(database: Database, id: string, request: GroupDecision): Promise<readonly string[]> {
-  const { decision, token, comment, seenVersion } = request;
+  const { decision, token, comment, seenVersion, seenWarnings } = request;
   return database.transaction(async (transaction) => {
     const group = await groupForUpdate(transaction, id);
     if (group === undefined) throw new RequestError(404, "The group has been deleted.");
@@ -44,6 +47,12 @@ export function decideGroup(database: Database, id: string, request: GroupDecisi
         );
       if (seenVersion !== undefined && seenVersion !== groupVersionOf(loaded))
         throw new RequestError(409, "The group has new plans since you opened this page. Review those first.");
+      const reviewed = waiting.flatMap((run) => {
+        const workspace = loaded.workspaces.get(run.workspaceId);
+        return workspace === undefined ? [] : { run, workspace };
+      });
+      // All come first, because the approval of one run can change the warnings of another.
+      if (seenWarnings !== undefined) await checkWarningsSeen(transaction, reviewed, token, seenWarnings);
       for (const { member, kind } of membersAwaitingApproval(loaded))
         if (kind === "waiting")
           await updateMember(transaction, member, { approvedBy: token.name, approverTokenId: token.id });

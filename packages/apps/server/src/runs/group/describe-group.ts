@@ -6,7 +6,7 @@ import { type Holder, may } from "../../security/access.js";
 import { findGroup, type RunGroup, unstartedMembers } from "../../store/run-groups.js";
 import type { Run } from "../../store/runs.js";
 import type { Workspace } from "../../store/workspaces.js";
-import { countsWithEarlierRounds } from "../counts.js";
+import { appliedWithEarlierRounds, countsWithEarlierRounds } from "../counts.js";
 import { groupPath, runPath } from "../notify.js";
 import { type Wait, waitOfRun } from "../waits.js";
 import { type LoadedGroup, loadGroup } from "./load-group.js";
@@ -40,6 +40,8 @@ export interface MemberView {
   readonly shown: Run | undefined;
   /** The counts of `shown` and its earlier rounds. */
   readonly counts: PlanSummary | null;
+  /** The part of `counts` that has been applied. Null until an apply has ended. */
+  readonly applied: PlanSummary | null;
   /** Who has approved the preview. */
   readonly approvedBy: string | undefined;
   /** The workspace IDs of this member's dependencies within the group. */
@@ -66,7 +68,8 @@ export async function describeGroup(store: Store, id: string, holder: Holder): P
   const members: MemberView[] = [];
   for (const view of loaded.members.flatMap((each) => memberViewOf(each, loaded, visible) ?? [])) {
     const counts = view.shown ? await countsWithEarlierRounds(store, view.shown) : null;
-    members.push({ ...view, counts, wait: waits?.get(view.workspace.id) });
+    const applied = view.shown ? await appliedWithEarlierRounds(store, view.shown) : null;
+    members.push({ ...view, counts, applied, wait: waits?.get(view.workspace.id) });
   }
   if (members.length === 0) return undefined;
   const hiddenCount = loaded.members.length - members.length;
@@ -86,7 +89,7 @@ function memberViewOf(
   progress: Progress,
   { group }: LoadedGroup,
   visible: ReadonlyMap<string, Workspace>,
-): Omit<MemberView, "wait" | "counts"> | undefined {
+): Omit<MemberView, "wait" | "counts" | "applied"> | undefined {
   const { member, run, currentPreview: preview, dependencies } = progress;
   const workspace = visible.get(member.workspaceId);
   if (workspace === undefined) return undefined;

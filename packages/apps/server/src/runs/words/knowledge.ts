@@ -9,6 +9,7 @@ import type { Webhook } from "../../store/webhooks.js";
 import { type ListScope, visibleTo } from "../../store/workspace-list.js";
 import { findWorkspaces, selectWorkspaces, type Workspace } from "../../store/workspaces.js";
 import { idsIn, type Knowledge, workspaceNamesIn } from "./phrase.js";
+import { runLabels } from "./title.js";
 
 /** Comments can name any number of IDs. */
 const mostIds = 500;
@@ -60,12 +61,13 @@ export async function triggerNames(
 export async function runSearchOf(store: Store, scope: ListScope, part = ""): Promise<RunSearch | undefined> {
   const { organization, holder } = scope;
   if (part === "") return undefined;
-  if (may(holder, "read", { organization })) return { part, openNames: "all" };
+  if (may(holder, "read", { organization })) return { part, labels: runLabels, openNames: "all" };
   const visible = await selectWorkspaces(store)
     .where("organization", "=", organization)
     .where((eb) => eb.and(visibleTo(holder, organization)))
     .execute();
-  return { part, openNames: visible.filter((workspace) => may(holder, "read", { workspace })).map(({ name }) => name) };
+  const open = visible.filter((workspace) => may(holder, "read", { workspace }));
+  return { part, labels: runLabels, openNames: open.map(({ name }) => name) };
 }
 
 function mentionsIn(store: Store, organization: string, texts: readonly string[]): Promise<readonly Mention[]> {

@@ -31,7 +31,7 @@ export function messageForProgram(message: string, { mentions, mayName }: Knowle
 /** A run without a message, as from the command line, is named by its kind and its author. */
 export function titleOf(run: Run, knowledge: Knowledge): Phrase {
   const { message, options, createdBy, creatorTokenId } = run;
-  const label = labelOf(run);
+  const label = labelOf(run.kind, options.mode);
   if (messageWithoutRound(run) === "")
     return [`${label}${creatorTokenId === null ? "" : ` by ${createdBy}`} ${message}`.trimEnd()];
   return [options.mode === "destroy" ? `${label}: ` : "", ...messageInWords(message, knowledge)];
@@ -42,8 +42,15 @@ function causeOf(upstream: Mention): string {
   return upstream.person === null ? "" : ` after an apply by ${upstream.person}`;
 }
 
-function labelOf({ kind, options }: Run): string {
-  const what = { normal: "", destroy: "destroy ", "refresh-only": "refresh " }[options.mode];
+/** The label of each kind and mode of run, by a key such as `saved destroy`. */
+export const runLabels: Readonly<Record<string, string>> = Object.fromEntries(
+  (["apply", "saved", "speculative", "drift"] as const).flatMap((kind) =>
+    (["normal", "destroy", "refresh-only"] as const).map((mode) => [`${kind} ${mode}`, labelOf(kind, mode)]),
+  ),
+);
+
+function labelOf(kind: Run["kind"], mode: Run["options"]["mode"]): string {
+  const what = { normal: "", destroy: "destroy ", "refresh-only": "refresh " }[mode];
   const label = {
     apply: what || "apply",
     saved: `saved ${what}plan`,

@@ -7,9 +7,9 @@ const tones: readonly (readonly [line: RegExp, className: string])[] = [
 
 const pollingIntervalMs = 1000;
 
-/** Show the log that `pane` names, and reload the page when the run changes. `revision` is empty if the run has ended. */
-export async function followLog(pane: HTMLElement, revision: string): Promise<void> {
-  for (let offset = 0; ; await new Promise((resolve) => setTimeout(resolve, pollingIntervalMs))) {
+/** Show the log that `pane` names, until that is complete or the pane has left the page. */
+export async function followLog(pane: HTMLElement): Promise<void> {
+  for (let offset = 0; pane.isConnected; await new Promise((resolve) => setTimeout(resolve, pollingIntervalMs))) {
     try {
       const response = await fetch(`${pane.dataset.log}&offset=${offset}`);
       if (response.status === 401 || response.status === 404) return location.reload();
@@ -17,8 +17,7 @@ export async function followLog(pane: HTMLElement, revision: string): Promise<vo
       const text = await response.text();
       offset = Number(response.headers.get("X-Log-Offset"));
       if (text !== "") append(pane, text);
-      if (revision === "") return;
-      if (response.headers.get("X-Run-Revision") !== revision) return location.reload();
+      if (response.headers.get("X-Log-Complete") === "true") return;
     } catch {
       // The server is restarting.
     }

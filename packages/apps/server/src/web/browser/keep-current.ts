@@ -8,12 +8,14 @@ function pauseAfter(elapsedMs: number): number {
 }
 
 /**
- * Replace each element that has `data-live` by its present version, for as long as that has the attribute too. The rest
- * of the page stays, with what the visitor has typed. If the attribute's value changes, the whole page is loaded again.
+ * Keep the content of each element that has `data-live` current, for as long as the server gives it that attribute. A part is
+ * replaced only if the server's version of it has changed, so it keeps its log, its open sections and the focus until then.
+ * `activate` is called for each part with new content. Call this before any other script changes a part.
  */
-export async function keepCurrent(): Promise<void> {
+export async function keepCurrent(activate: (part: ParentNode) => void): Promise<void> {
+  const served = new Map(liveParts().map(({ id, innerHTML }) => [id, innerHTML]));
   let pauseMs = shortestPauseMs;
-  while (document.querySelector("[data-live]") !== null) {
+  while (liveParts().length > 0) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     if (document.hidden) continue;
     try {
@@ -24,10 +26,14 @@ export async function keepCurrent(): Promise<void> {
       if (!response.ok) continue;
       const page = new DOMParser().parseFromString(await response.text(), "text/html");
       showTimes(page);
-      for (const shown of document.querySelectorAll<HTMLElement>("[data-live]")) {
+      for (const shown of liveParts().filter((part) => !isInUse(part))) {
         const present = page.getElementById(shown.id);
-        if (present === null || (present.dataset.live ?? "") !== shown.dataset.live) return location.reload();
-        if (!present.isEqualNode(shown) && !isInUse(shown)) replace(shown, present);
+        if (present === null) return location.reload();
+        shown.toggleAttribute("data-live", present.hasAttribute("data-live"));
+        if (present.innerHTML === served.get(shown.id)) continue;
+        served.set(shown.id, present.innerHTML);
+        replaceContent(shown, present);
+        activate(shown);
       }
     } catch {
       // The server is restarting.
@@ -35,13 +41,17 @@ export async function keepCurrent(): Promise<void> {
   }
 }
 
+function liveParts(): readonly HTMLElement[] {
+  return [...document.querySelectorAll<HTMLElement>("[data-live]")];
+}
+
 /** An open dialog has what the visitor is typing, and a form that is being sent must not be sent again. */
 function isInUse(shown: HTMLElement): boolean {
   return shown.querySelector(":popover-open, [aria-busy=true]") !== null;
 }
 
-function replace(shown: HTMLElement, present: HTMLElement): void {
+function replaceContent(shown: HTMLElement, present: HTMLElement): void {
   const { scrollLeft = 0, scrollTop = 0 } = shown.querySelector(".scroll") ?? {};
-  shown.replaceWith(present);
-  present.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
+  shown.replaceChildren(...present.childNodes);
+  shown.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
 }

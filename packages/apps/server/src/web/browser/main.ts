@@ -36,9 +36,10 @@ for (const list of document.querySelectorAll<HTMLSelectElement>("[role=search] s
 for (const input of document.querySelectorAll<HTMLInputElement>("input[type=file]"))
   input.addEventListener("change", () => void loadFile(input));
 
-for (const part of document.querySelectorAll<HTMLElement>("[data-include]")) void includePart(part);
+void keepCurrent(fillIn);
+fillIn(document);
 
-void keepCurrent();
-
-const revision = document.getElementById("run")?.dataset.revision ?? "";
-for (const pane of document.querySelectorAll<HTMLElement>("[data-log]")) void followLog(pane, revision);
+function fillIn(parent: ParentNode): void {
+  for (const part of parent.querySelectorAll<HTMLElement>("[data-include]")) void includePart(part);
+  for (const pane of parent.querySelectorAll<HTMLElement>("[data-log]")) void followLog(pane);
+}

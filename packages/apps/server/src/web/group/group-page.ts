@@ -3,15 +3,17 @@ import { restoreReason } from "../../database/restore-hold.js";
 import type { RunStatus } from "../../database/schema.js";
 import { inGroup } from "../../http/finders.js";
 import { type AuthenticatedRequest, type Route, route } from "../../http/route.js";
+import { type ApprovalWarning, approvalWarnings } from "../../runs/approval-warnings.js";
 import { sumCounts } from "../../runs/counts.js";
 import type { GroupView, MemberView } from "../../runs/group/describe-group.js";
 import { runPath } from "../../runs/notify.js";
+import { shownStatus } from "../../runs/status.js";
 import { findConfiguration } from "../../store/configurations.js";
 import { countProgress, type ProgressCounts } from "../../store/run-progress.js";
-import { hidden } from "../api-forms.js";
 import { progressBar } from "../apply-progress.js";
+import { decisionForm, seenField, seenWarningsField } from "../decision-form.js";
 import { changeCounts, summaryCounts, waitText } from "../describe.js";
-import { badge, type Html, notice, sendPage, type Tone, table, time } from "../layout.js";
+import { badge, type Html, live, notice, sendPage, type Tone, table, time } from "../layout.js";
 import { tabPath } from "../organization-frame.js";
 import { commitText } from "../repository-pages.js";
 import { loadWording, type Wording } from "../wording.js";
@@ -34,23 +36,29 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
     database,
     members.flatMap(({ run }) => run?.id ?? []),
   );
-  // The page loads itself again when this changes, so that an approval always names the plans that are shown.
-  const revision = status === "needs_approval" ? version : status;
-  const live = group.endedAt === null && html`data-live="${revision}"`;
+  const isLive = group.endedAt === null;
+  const warnings = status === "needs_approval" ? await warningsOf(request) : [];
   const title = groupTitle(view);
   const author = group.createdBy;
-  const wording = await loadWording(request, group.organization, [title, ...members.map(reasonOf)]);
+  const wording = await loadWording(request, group.organization, [
+    title,
+    ...members.map(reasonOf),
+    ...warnings.map(({ stored }) => stored),
+  ]);
   const rows = members.map((member) => rowOf(member, view, progress, wording));
   const hiddenText = `It has ${hiddenCount} more ${hiddenCount === 1 ? "workspace" : "workspaces"} that you may not read.`;
-  const body = html`<div class="heading">
+  const heading = html`<div class="heading">
       <div><h1>${wording.linkedMessage(title)} ${groupBadge(view)}</h1>
         <p class="muted">${author && `${author} · `}${time(group.createdAt)}${group.kind === "plan" && " · Plans only"}</p></div>
-      <div class="row" id="totals" ${live}>${totalCounts(members)}</div>
+      <div class="row" id="totals">${totalCounts(members)}</div>
     </div>
-    ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}${restoreNotice(view)}${decisionForm(request)}
-    <section id="members" ${live}>${groupGraph(view, progress)}
+    ${await commitNotice(request)}${hiddenCount > 0 && notice("neutral", hiddenText)}`;
+  const notices = html`${restoreNotice(view, warnings)}${warningNotices(warnings, wording)}${seenWarningsField(warnings)}${rightsNotice(view)}`;
+  const body = html`${live("group", heading, isLive)}${live("warnings", notices, isLive)}
+    ${decisionForm(request, decisionButtons(view), isLive)}
+    <section id="members" ${isLive && "data-live"}>${groupGraph(view, progress)}
       ${table(["Workspace", "Status", "Changes", "Cause"], rows, "", "members")}</section>
-    ${status !== "running" && plans(members)}`;
+    ${live("plans", status !== "running" && html`${plans(members)}${seenField("text:/version", version)}`, isLive)}`;
   const { organization } = group;
   const trail = [
     { text: organization, href: tabPath(organization, "Workspaces") },
@@ -59,9 +67,33 @@ export const groupPage: Route = route("GET /app/:organization/run-groups/:group"
   return sendPage(request, { title: `${wording.message(title)} · Group`, trail, body });
 });
 
-function restoreNotice({ status, members }: GroupView): Html | false {
+type MemberWarning = ApprovalWarning & { readonly name: string };
+
+/** Those of the runs that an approval of the group confirms. */
+async function warningsOf({ database, token, view }: GroupPageRequest): Promise<readonly MemberWarning[]> {
+  const warnings: MemberWarning[] = [];
+  for (const { run, workspace } of view.members) {
+    const own = run?.status === "planned" ? await approvalWarnings(database, { run, workspace }, token) : [];
+    warnings.push(...own.map((warning) => ({ ...warning, name: workspace.name })));
+  }
+  return warnings;
+}
+
+/** Workspaces with the same warning share a notice. The reason of a hold is in the workspace's row. */
+function warningNotices(warnings: readonly MemberWarning[], wording: Wording): readonly Html[] {
+  const byText = Map.groupBy(
+    warnings.filter(({ kind }) => kind !== "hold"),
+    ({ stored }) => stored,
+  );
+  return Array.from(byText, ([stored, same]) =>
+    notice("attention", html`<b>${same.map(({ name }) => name).join(", ")}:</b> ${wording.reason(stored)}`),
+  );
+}
+
+function restoreNotice({ status, members }: GroupView, warnings: readonly ApprovalWarning[]): Html | false {
   const isRestored = members.some(({ workspace }) => workspace.isRestored);
-  return status === "needs_approval" && isRestored && notice("attention", restoreReason);
+  const isSaid = warnings.some(({ kind, stored }) => kind === "caution" && stored.includes(restoreReason));
+  return status === "needs_approval" && isRestored && !isSaid && notice("attention", restoreReason);
 }
 
 export function groupTitle({ group: { message, createdBy, creatorTokenId } }: GroupView): string {
@@ -70,16 +102,24 @@ export function groupTitle({ group: { message, createdBy, creatorTokenId } }: Gr
 
 /** A group that a person has stopped has not failed. */
 export function groupBadge({ status, members }: GroupView): Html {
-  const has = (wanted: RunStatus): boolean => members.some(({ shown }) => shown?.status === wanted);
+  const has = (wanted: RunStatus): boolean =>
+    members.some(({ shown }) => shown !== undefined && shownStatus(shown) === wanted);
   const isDiscarded = status === "failed" && has("discarded") && !has("errored") && !has("applied");
   return isDiscarded ? badge("neutral", "Discarded") : badge(...statuses[status]);
 }
 
+/** What the members have applied, and what they can still apply. Until one has applied, that is all that they have planned. */
 export function totalCounts(members: readonly MemberView[]): Html | false {
   const changing = members.filter(({ shown }) => shown?.hasChanges || shown?.options.round?.previousRunId);
-  const total = sumCounts(changing.flatMap(({ counts }) => counts ?? []));
-  const isDone = changing.every(({ shown }) => shown?.summary?.applied !== undefined);
-  return changing.length > 0 && summaryCounts(total, isDone ? "done" : "planned");
+  const applied = changing.flatMap((member) => member.applied ?? []);
+  const open = changing.filter(
+    ({ state, shown }) => applied.length === 0 || state === "waiting" || shown?.endedAt === null,
+  );
+  const planned = open.flatMap(({ shown }) => shown?.summary ?? []);
+  return (
+    changing.length > 0 &&
+    html`${applied.length > 0 && summaryCounts(sumCounts(applied), "done")} ${planned.length > 0 && summaryCounts(sumCounts(planned), "planned")}`
+  );
 }
 
 /** The group's commit. Its details come from a run that the visitor may read. */
@@ -90,17 +130,18 @@ async function commitNotice({ database, view: { group, members } }: GroupPageReq
   return ingress?.commit === group.commitId && html`<div class="notice"><span>${commitText(ingress)}</span></div>`;
 }
 
-/** The disabled button is the form's default, so Enter in the comment decides nothing. */
-function decisionForm({ http, view: { group, status, version, mayApprove } }: GroupPageRequest): Html | false {
-  if (status !== "needs_approval") return false;
-  if (!mayApprove) return notice("attention", "It waits for a person who may apply in all of its workspaces.");
+function rightsNotice({ status, mayApprove }: GroupView): Html | false {
+  const text = "It waits for a person who may apply in all of its workspaces.";
+  return status === "needs_approval" && !mayApprove && notice("attention", text);
+}
+
+function decisionButtons({ group, status, mayApprove }: GroupView): readonly Html[] {
+  if (status !== "needs_approval" || !mayApprove) return [];
   const actions = `POST /run-groups/${group.id}/actions`;
-  return html`<form class="row decision" method="post" action="/forms">
-      ${hidden("back", http.req.path)}${hidden("text:/version", version)}<button disabled hidden></button>
-      <input name="text:/comment" maxlength="1000" placeholder="Comment (optional)" aria-label="Comment">
-      <button name="endpoint" value="${actions}/apply" class="primary">Approve and apply all</button>
-      <button name="endpoint" value="${actions}/discard">Discard</button>
-    </form>`;
+  return [
+    html`<button name="endpoint" value="${actions}/apply" class="primary">Approve and apply all</button>`,
+    html`<button name="endpoint" value="${actions}/discard">Discard</button>`,
+  ];
 }
 
 function rowOf(

@@ -20,7 +20,8 @@ addEventListener("resize", showEntries);
 addEventListener("hashchange", followLink);
 addEventListener("keydown", onKey);
 followLink();
-list.focus();
+// In a frame, this would scroll the surrounding page and take its keyboard.
+if (window.parent === window) list.focus();
 
 function kindChip([kind, changes]: readonly [ItemKind, readonly PageChange[]]): HTMLElement {
   const click = (): void => {
