@@ -13,9 +13,6 @@ const textOf = (html: string) =>
     .replaceAll("&quot;", '"')
     .replaceAll(/\s+/g, " ");
 
-/** The job ends as if its machine had failed. */
-const crash = (condition: string) => `provisioner "local-exec" { command = "if ${condition}; then kill -9 $PPID; fi" }`;
-
 describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
   const server = useRunServer(asOwnUser);
   let headers: Record<string, string>;
@@ -88,7 +85,7 @@ describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
         resource "terraform_data" "health" {
           count            = 3
           triggers_replace = terraform_data.node[count.index].id
-          ${crash(`test ${image}-\${count.index} = fatal-0`)}
+          provisioner "local-exec" { command = "if test ${image}-\${count.index} = fatal-0; then kill -9 $PPID; fi" }
         }`,
       "landform.hcl": 'lifecycle "terraform_data.node" {\n rollout = 1\n rollout_with = ["terraform_data.health"]\n}',
     });
@@ -133,24 +130,24 @@ describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
     beforeAll(async () => {
       workspace = await server.workspace();
       await addVariable(workspace, "tenant", "hunter2-tenant", true);
-      const main = `variable "tenant" {}
-        resource "terraform_data" "plain" {
-          for_each = toset(["eu-1"])
-          provisioner "local-exec" { command = "touch started; while kill -0 $PPID; do sleep 0.1; done" }
-        }
-        resource "terraform_data" "secret" {
-          for_each = toset([upper(var.tenant)])
-          ${crash("until test -e started; do sleep 0.1; done")}
-        }`;
+      const slow = (name: string, key: string) => `resource "time_sleep" "${name}" {
+          for_each        = toset([${key}])
+          create_duration = "10m"
+          provisioner "local-exec" { command = "true" }
+        }\n`;
+      const main = `variable "tenant" {}\n${slow("plain", '"eu-1"')}${slow("secret", "upper(var.tenant)")}`;
+      const first = await server.startRun(workspace, main, { "auto-apply": true });
+      for (const key of ['"eu-1"', ')"']) await server.untilLogged(first, `${key}]: Creating`);
+      for (const action of ["cancel", "force-cancel"]) await server.api("POST", `/runs/${first}/actions/${action}`);
       run = await server.startRun(workspace, main, { "auto-apply": true });
       await server.settled(run);
     });
 
     it("hides a key that comes from a secret, and no other", async () => {
       const text = textOf(await page(workspace.name));
-      expect(text).toContain("terraform_data.secret[(sensitive)]");
+      expect(text).toContain("time_sleep.secret[(sensitive)]");
       expect(text).not.toMatch(/hunter2/i);
-      expect(text).toContain('terraform_data.plain["eu-1"]');
+      expect(text).toContain('time_sleep.plain["eu-1"]');
     });
 
     it("refuses the approval of a group from a page that lacks a member's warning", async ({ onTestFinished }) => {
