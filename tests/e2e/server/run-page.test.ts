@@ -117,9 +117,9 @@ describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
       (row) => row.split(/ Replace| Create/)[0],
     );
     expect(waves.filter((row) => row.startsWith("node")).sort()).toEqual([
-      "node[0] 2 of 3 (1 of 2 after the interruption)",
+      "node[0] 2 of 3 (then 1 of 2)",
       "node[1] 1 of 3",
-      "node[2] 3 of 3 (2 of 2 after the interruption)",
+      "node[2] 3 of 3 (then 2 of 2)",
     ]);
   });
 

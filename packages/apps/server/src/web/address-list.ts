@@ -10,7 +10,7 @@ import { listedAddresses } from "../store/run-progress.js";
 import { readMarks } from "../store/stored-marks.js";
 import type { Workspace } from "../store/workspaces.js";
 import type { Html } from "./layout.js";
-import { viewVersions } from "./state/view-versions.js";
+import { openVersions } from "./state/view-versions.js";
 
 const mostAddresses = 20;
 
@@ -34,14 +34,15 @@ export async function addressList(place: Place, addresses: readonly string[]): P
 async function withoutSecretKeys(place: Place, addresses: readonly string[]): Promise<readonly string[]> {
   const { database, workspace } = place;
   if (!addresses.some((address) => address.includes('["'))) return addresses;
-  const { viewer, contents } = await viewVersions(place, []);
-  const current = contents.get(workspace.stateVersionId);
+  const versions = await openVersions(place);
+  const { current } = versions;
+  const viewer = versions.viewer([]);
   const last = await lastStartedApply(database, workspace.id);
   const listed = last && (await listedAddresses(database, last.id, addresses));
   const takesSecrets = await mayTakeSecrets(place);
   return addresses.map((address) => {
-    const entry = current?.entries.get(address);
-    const isRecorded = entry !== undefined && current?.marks.isComplete === true;
+    const entry = current.entries.get(address);
+    const isRecorded = entry !== undefined && current.marks.isComplete;
     if (takesSecrets && !isRecorded && !listed?.has(address)) return address.replace(textKey, "[(sensitive)]");
     return entry === undefined ? address : viewer.address(entry);
   });

@@ -104,7 +104,7 @@ function rowOf(object: StoredProgress, waves: Waves, isLive: boolean): readonly 
 function waveText(turn: Turn): Html | string {
   if (turn === "check") return "Between waves";
   const [first, last] = [turn.first, turn.last].map(({ number, count }) => `${number} of ${count}`);
-  return html`${first}${first !== last && html` <span class="help">(${last} after the interruption)</span>`}`;
+  return html`${first}${first !== last && html` <span class="help">(then ${last})</span>`}`;
 }
 
 function stateBadge({ action, state, doneSteps }: StoredProgress, isLive: boolean): Html {

@@ -83,6 +83,7 @@ td .row.end { flex-wrap: nowrap; }
 .objects { table-layout: fixed; }
 .objects :is(th, td) { padding-block: 5px; }
 .objects th:nth-child(2), .objects th:last-child { width: 110px; } .objects th:nth-child(3) { width: 290px; }
+.objects:has([data-label="Wave"]) th:nth-child(2) { width: 160px; }
 .objects:has([data-label="Wave"]) th:nth-child(3) { width: 110px; } .objects:has([data-label="Wave"]) th:nth-child(4) { width: 290px; }
 .objects :is(th, td):last-child { text-align: right; font-variant-numeric: tabular-nums; }
 #progress:has(table) { margin-bottom: 12px; }
