@@ -1,3 +1,4 @@
+import { LandformError } from "landform";
 import { expect, it } from "vitest";
 import { withProgress } from "./apply-progress.js";
 
@@ -30,6 +31,17 @@ it.each([
     want: ["data.a.b read failed 0"],
   },
   {
+    name: "conditions that fail after a change and a read, or before a change",
+    changes: [change("a.b", ["create"]), change("a.c", ["update"]), change("data.a.b", ["read"], { mode: "data" })],
+    events: [...step("a.b", "applyDone"), { kind: "readDone", address: "data.a.b", elapsedMs: 1 }],
+    fails: true,
+    error: new LandformError(
+      [{ severity: "error", summary: "Down", detail: "", extra: { kind: "check", address: "data.a.b" } }],
+      { standing: { done: [], failed: ["a.b", "a.c"] } },
+    ),
+    want: ["a.b create failed 1", "a.c update failed 0", "data.a.b read failed 1"],
+  },
+  {
     name: "changes without events",
     changes: [change("a.b", ["update"]), change("a.c", ["no-op"]), change("a.d", ["forget"])],
     events: [],
@@ -44,12 +56,12 @@ it.each([
     ],
     want: ['a.b["(sensitive 1)"] create done 0', "a.c create done 1"],
   },
-])("reports $name", async ({ changes, events, fails = false, want }) => {
+])("reports $name", async ({ changes, events, fails = false, error = new Error("failed"), want }) => {
   const bodies = [];
   const channel = { request: async (_, body) => bodies.push(body.toString()) };
   const applied = withProgress(channel, JSON.stringify({ resource_changes: changes }), async (onEvent) => {
     for (const event of events) onEvent(event);
-    if (fails) throw new Error("failed");
+    if (fails) throw error;
   });
   expect(await applied.then(() => false, Boolean)).toBe(fails);
   const last = new Map(bodies.flatMap((body) => JSON.parse(body)).map((each) => [each.address, each]));

@@ -60,7 +60,9 @@ function outcomesIn(error: unknown): ReadonlyMap<string, "done" | "failed"> {
   if (!(error instanceof LandformError)) return new Map();
   const { done = [], failed = [] } = error.standing ?? {};
   // The standing has no data sources.
-  const blamed = error.diagnostics.flatMap(({ severity, address }) => (severity === "error" && address) || []);
+  const blamed = error.diagnostics
+    .filter(({ severity }) => severity === "error")
+    .flatMap(({ address, extra }) => (extra?.kind === "check" ? extra.address : (address ?? [])));
   const failedReads = blamed.filter((address) => parseAbsResourceInstance(address)?.resource.mode === "data");
   return new Map([
     ...done.map((address) => [address, "done"] as const),
