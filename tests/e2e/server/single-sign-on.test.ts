@@ -27,7 +27,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (needs PostgreSQL
       const field = tab.page.locator(`${form} label`, { hasText: label }).first();
       if ((await field.locator("select").count()) > 0) await field.locator("select").selectOption({ label: value });
       else if (value === "on") await field.locator("[type=checkbox]").check();
-      else await field.locator("input, textarea").fill(value);
+      else await field.locator("input:visible, textarea").fill(value);
     }
     if (answer === undefined) return follow(`${form} button >> nth=-1`);
     await tab.page.locator(`${form} button`).last().click();
