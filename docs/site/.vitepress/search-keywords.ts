@@ -32,6 +32,7 @@ export const keywords: Readonly<Record<string, string>> = {
     "lifecycle block module call variable conditional dynamic prevent_destroy protect accidental deletion ignore_changes ignore tags attribute",
   "guides/explaining-plans":
     "why reason cause unexpected perpetual always diff shows changes wants destroy recreate forces replacement known after apply",
+  "guides/debugging-expressions": "unsupported attribute invalid index function call failed inside module typo yaml",
   "guides/reviewing-plans":
     "plan output too long verbose noisy shorter quiet readable summarize list only changed resources without details diff viewer json graph",
   "guides/large-configurations":

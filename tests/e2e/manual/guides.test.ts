@@ -48,3 +48,8 @@ it("features.md uses each feature, and ends with a decrypted state", async () =>
   const { resources } = JSON.parse(box.read("prod.tfstate"));
   expect(resources.map(({ name }) => name)).toEqual(["cache", "database"]);
 });
+
+it("debugging-expressions.md ends with both queues in the state", async () => {
+  const box = await followGuide("docs/guides/debugging-expressions.md");
+  expect(JSON.parse(box.read("terraform.tfstate")).resources).toHaveLength(2);
+});
