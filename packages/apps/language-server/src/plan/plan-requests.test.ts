@@ -5,6 +5,7 @@ import {
   CodeActionRequest,
   CodeLensRequest,
   ExecuteCommandRequest,
+  PublishDiagnosticsNotification,
   ShowMessageNotification,
 } from "vscode-languageserver";
 import { openEditor, type TestEditor } from "../testdata/open-editor.js";
@@ -105,6 +106,35 @@ describe("the plan in the editor", () => {
     expect(await next()).toBe("stopped: ");
     expect(await lenses(editor, "main.tf")).toEqual([]);
     expect(await readFile(path.join(editor.folder, "terraform.tfstate"), "utf8")).toBe(files["terraform.tfstate"]);
+  });
+
+  it("marks the line that gave a bad value, while that line stays as it was planned", async () => {
+    const yaml = "web:\n  size: 1\ndb:\n  sise: 2\n";
+    const editor = await openEditor({
+      "main.tf":
+        'module "a" {\n source = "./child"\n for_each = yamldecode(file("${path.module}/disks.yaml"))\n disk = each.value\n}\n',
+      "disks.yaml": yaml,
+      "child/main.tf": 'variable "disk" {}\nresource "terraform_data" "inner" { input = var.disk.size }\n',
+      ".terraform/modules/modules.json": files[".terraform/modules/modules.json"],
+    });
+    let markers: unknown;
+    editor.connection.onNotification(PublishDiagnosticsNotification.type, ({ uri, diagnostics }) => {
+      if (uri === editor.uri("disks.yaml")) markers = diagnostics;
+    });
+    const shows = (wanted) => vi.waitFor(() => expect(markers).toMatchObject(wanted), { timeout: 20_000 });
+    const marker = {
+      range: { start: { line: 3, character: 2 }, end: { line: 3, character: 9 } },
+      message: expect.stringMatching(/^Unsupported attribute.*db.sise, where "size" is expected$/s),
+      relatedInformation: [{ location: { uri: editor.uri("child/main.tf"), range: { start: { line: 1 } } } }],
+    };
+    await command(editor, "landform.plan.start");
+    await shows([marker]);
+    await editor.type("disks.yaml", `# Not saved.\n${yaml}`);
+    await shows([]);
+    await editor.type("disks.yaml", yaml);
+    await shows([marker]);
+    await command(editor, "landform.plan.stop");
+    await shows([]);
   });
 
   it("starts from a code action, with the chosen variables files", async () => {
