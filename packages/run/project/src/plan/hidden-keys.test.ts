@@ -77,6 +77,15 @@ it.each(["lost-objects", "ineffective-update"])("hides the keys in the record of
   expect(hideKeysInDiagnostic(warning("k3y"), project)).toEqual(warning("hidden"));
 });
 
+it.each([
+  ["check", "address"],
+  ["failedRead", "object"],
+  ["missingProviderInstance", "provider"],
+])("hides the key in the record of an error of the kind %s", (kind, member) => {
+  const error = (key) => ({ ...diagnostic(key), extra: { kind, provider: "", object: "", [member]: `a.b["${key}"]` } });
+  expect(hideKeysInDiagnostic(error("k3y"), project)).toEqual(error("hidden"));
+});
+
 describe("a plan has hidden keys", () => {
   const moved = (from, to) => ({ previousAddress: instance("b", from), address: instance("b", to) });
   const planOf = (lists) => ({ changes: [], drift: [], deferred: [], ...lists });

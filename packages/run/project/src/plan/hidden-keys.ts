@@ -76,6 +76,9 @@ function hideKeysInExtra(extra: DiagnosticExtra, project: KeyedProject): Diagnos
     return { ...extra, object: { ...extra.object, address: hideKeys(extra.object.address, project) } };
   if (extra.kind === "lost-objects" || extra.kind === "ineffective-update")
     return { ...extra, addresses: extra.addresses.map((address) => hideKeys(address, project)) };
+  if (extra.kind === "check") return { ...extra, address: hideKeys(extra.address, project) };
+  if (extra.kind === "failedRead" || extra.kind === "missingProviderInstance")
+    return { ...extra, provider: hideKeys(extra.provider, project), object: hideKeys(extra.object, project) };
   return extra;
 }
 
