@@ -88,7 +88,6 @@ export type {
   WorkspaceDependency,
 } from "./run/plan-workspace.js";
 export { otherEnvironmentErrors } from "./run/planned-environment.js";
-export { readStates, type StateName, type StatePlace, type StateReading, type StoredState } from "./run/read-states.js";
 export { adviceOnMissingBlocks } from "./run/removal-remains.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./run/review-roots.js";
 export { OwnPlanSaver } from "./run/save-own-plans.js";

@@ -14,7 +14,7 @@ import { type RootResult, withUnitHooks } from "../units/unit-runs.js";
 import { runInSelectedRoots } from "./each-root.js";
 import { missingStateError, openForReading, type ReadableRoot } from "./open-for-reading.js";
 
-export interface StateName {
+interface StateName {
   readonly root: string;
   /** Undefined for workspaces that could not be listed. */
   readonly workspace: string | undefined;
@@ -35,7 +35,7 @@ export interface StoredState extends StateName {
 }
 
 /** Where a state was read. It has no credentials. */
-export interface StatePlace {
+interface StatePlace {
   readonly backend: string;
   readonly location: string | undefined;
   readonly isInitialized: boolean;

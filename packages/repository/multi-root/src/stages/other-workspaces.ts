@@ -30,7 +30,7 @@ export interface OtherWorkspace<Kept> extends StateOfRoot {
 }
 
 /** Workspaces that could not be listed. */
-export interface UnlistedWorkspaces {
+interface UnlistedWorkspaces {
   readonly kind: "unlisted";
   /** As in `OtherWorkspace`. For stages it is a pattern, such as `app@pr-*`. */
   readonly root: string;

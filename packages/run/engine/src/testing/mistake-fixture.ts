@@ -57,7 +57,7 @@ export async function errorsOf(files: Files, { texts = {}, context: more, applie
   const errors = withoutRepeats([...diags.items, ...(applied || planned).diagnostics]);
   const paragraphs = errors.map(({ inputs }) => {
     const bare = { severity: "error", summary: "", detail: "", ...(inputs && { inputs }) } as const;
-    const text = renderDiagnostic(bare, { sources: () => undefined, style: plain, width: 0 });
+    const text = renderDiagnostic(bare, { sources: { source: () => undefined }, style: plain, width: 0 });
     return text.replace("Error:", "").trim();
   });
   return { errors, paragraphs };
