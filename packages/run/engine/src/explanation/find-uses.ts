@@ -211,6 +211,9 @@ export function usesInIndex(
   selector: Selector,
   context: UseContext,
 ): readonly Use[] {
+  // The name or the line of an element would give away the secret key that has chosen it.
+  if (context.exact && context.evaluations.some((scope) => outcomeOf(key, scope) === "unknown"))
+    return [{ written: key, selector: [], isHidden: true }];
   const elements = keysIn(collection, key, context).flatMap(([step, inner]) =>
     usesIn(collection, [step, ...selector], inner),
   );

@@ -10,6 +10,8 @@ export type Use = ReferenceUse | FileUse | WrittenUse;
 /** Only an exact trace has these. */
 export interface WrittenUse extends UsedPart {
   readonly written: Expression;
+  /** The trace ends here without a place. */
+  readonly isHidden?: boolean;
 }
 
 /** As the last step of a selector in an exact trace: the key of the element, not its value. */

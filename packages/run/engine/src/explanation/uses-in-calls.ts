@@ -2,7 +2,7 @@ import { isWhollyKnown, type Value } from "@landform/cty";
 import type { Expression, FunctionCallExpression } from "@landform/hcl";
 import { anyKey, existence, keyOf, positionOf, type Selector } from "../evaluate/selector.js";
 import { hasKey, isEmpty, mayOverride } from "./chosen-arguments.js";
-import { fileReadOf, readsFile } from "./data-files/file-reads.js";
+import { decodesFile, fileReadOf, readsFile } from "./data-files/file-reads.js";
 import { type Outcome, outcomeOf, split } from "./evaluations.js";
 import { usesIn, usesInAll, usesInIndex } from "./find-uses.js";
 import { listIn, rearrangedParts } from "./rearranged-parts.js";
@@ -16,7 +16,7 @@ export function usesInCall(call: FunctionCallExpression, selector: Selector, con
   if (name === "merge") return usesInMerge(call, selector, context);
   if (expandLast || first === undefined) return usesInOpaque(call, selector, context);
   if (readsFile(call)) return usesInRead(call, selector, context);
-  if (/^(?:yaml|json|csv)decode$/.test(name) && readsFile(first)) return usesInRead(first, selector, context, name);
+  if (decodesFile(call) && readsFile(first)) return usesInRead(first, selector, context, name);
   switch (name) {
     case "coalesce":
     case "coalescelist":

@@ -56,3 +56,7 @@ function tidy(path: string): string {
   }
   return steps.join("/");
 }
+
+export function decodesFile({ name, args: [text] }: FunctionCallExpression): boolean {
+  return /^(?:yaml|json|csv)decode$/.test(name) && text !== undefined && readsFile(text);
+}

@@ -115,7 +115,7 @@ export class Follower {
       if (use.isChoice || use.selector.at(-1) === existence) return [];
       this.budget.step();
       const next = use.doubt ? { ...inner, isDoubtful: true } : inner;
-      if ("written" in use) return writtenSources(use, named, next);
+      if ("written" in use) return use.isHidden ? nameless(next) : writtenSources(use, named, next);
       return "read" in use ? this.#file(use, site, next) : this.#reference(use.reference, use.selector, site, next);
     });
   }

@@ -13,6 +13,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { type Block, type Body, type Expression, evaluate, partialContentOf } from "@landform/hcl";
 import { failureOf } from "../../evaluate/failure.js";
 import { type Selector, selectorOf, stepOf } from "../../evaluate/selector.js";
+import { decodesFile } from "../data-files/file-reads.js";
 import { listElements, sizeOf, truthOf } from "../evaluations.js";
 import type { UseContext } from "../use-context.js";
 import { dynamicOf, typeOf } from "../uses-in-blocks.js";
@@ -33,6 +34,8 @@ export function suspectsIn(expression: Expression, context: UseContext): readonl
   if (expression.kind !== "call") return [whole];
   if (expression.name === "try" && valueIn(expression, context) === undefined)
     return expression.args.flatMap((argument) => failingPartOf(argument, context));
+  // A file that cannot be decoded has no parts, and the function's message says where it is wrong.
+  if (decodesFile(expression) && valueIn(expression, context) === undefined) return [doubted(whole)];
   const [loop] = expression.args;
   if (expression.name !== "alltrue" || loop?.kind !== "for") return [whole];
   const verdictOf = (each: Expression | undefined, inner: UseContext) =>

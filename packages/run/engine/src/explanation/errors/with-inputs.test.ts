@@ -102,6 +102,21 @@ it("names the variable file in an apply", async () => {
   expect((await errorsOf(files, { applies: true })).paragraphs).toEqual([from("a.tfvars line 3: a[1]")]);
 });
 
+it("names no key that a secret has chosen", async () => {
+  const main = `variable "s" {\nsensitive = true\ndefault = "HIDDEN"\n}
+locals {\na = { HIDDEN = "${badRange}", b = "x" }\n}
+resource "test_network" "a" { cidr = local.a[var.s] }`;
+  expect((await errorsOf({ "main.tf": main })).paragraphs).toEqual([""]);
+});
+
+it.each([
+  ["csvdecode", "a,b\n1,2\n3\n"],
+  ["yamldecode", "a: 1\nb: *c\n"],
+])("names no line of a file that %s refuses", async (decoder, data) => {
+  const { paragraphs } = await errorsOf({ "main.tf": `locals { a = ${decoder}(file("data")) }`, data });
+  expect(paragraphs).toEqual([""]);
+});
+
 const many = (cidr) => `locals { bad = "${badRange}" }\n${call(`count = 200\ncidr = ${cidr}`)}`;
 
 it("gives one paragraph to many instances with one cause", async () => {
