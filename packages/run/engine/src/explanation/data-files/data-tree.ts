@@ -11,6 +11,8 @@ export interface DataTree {
   readonly parts: ReadonlyMap<string, DataTree>;
   /** In the file, from 1. */
   readonly line: number;
+  /** For a row of a CSV file: where its keys are written. */
+  readonly headerLine?: number | undefined;
   /** It is written at a YAML anchor, and is here through an alias. */
   readonly isAliased?: boolean;
 }

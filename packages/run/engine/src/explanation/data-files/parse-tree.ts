@@ -22,7 +22,7 @@ export function treeOfCsv(text: string): DataTree {
   const [header, ...records] = [...parseCsv(text)].filter((record) => record.kind === "csvRecord");
   const rows = records.map(({ line, fields }): DataTree => {
     const parts = new Map(fields.map((field, at) => [header?.fields[at] ?? "", scalar(field, line)]));
-    return { kind: "map", line, parts };
+    return { kind: "map", line, headerLine: header?.line, parts };
   });
   return { kind: "list", line: 1, parts: byIndex(rows) };
 }

@@ -83,6 +83,10 @@ export function select(source: Source, [step, ...rest]: Selector): readonly Sour
   const part = partOf(source, String(key));
   if (part !== undefined) return select(part, rest);
   const near = tree.kind === "map" ? misspellingOf(String(name), tree) : undefined;
+  if (tree.headerLine !== undefined && source.place !== undefined) {
+    const header = { ...source, place: { ...source.place, line: tree.headerLine }, name };
+    return [near ? { ...header, kind: "misspelt", path: [near] } : { ...header, kind: "missing", path: undefined }];
+  }
   const misspelt = near === undefined ? undefined : partOf(source, near);
   return [misspelt?.path ? { ...misspelt, kind: "misspelt", name } : { ...source, kind: "missing", name }];
 }

@@ -117,6 +117,15 @@ it.each([
   expect(paragraphs).toEqual([""]);
 });
 
+it.each([
+  ["cird", 'cird, where "cidr" is expected'],
+  ["zone", 'the value has no "cidr"'],
+])("names the header of a CSV file with the column %s", async (column, want) => {
+  const main = 'locals { a = [for row in csvdecode(file("a.csv")) : row.cidr] }';
+  const { paragraphs } = await errorsOf({ "main.tf": main, "a.csv": `name,${column}\na,1\nb,2\n` });
+  expect(paragraphs).toEqual([`The value comes from:\n  a.csv line 1: ${want}`]);
+});
+
 const many = (cidr) => `locals { bad = "${badRange}" }\n${call(`count = 200\ncidr = ${cidr}`)}`;
 
 it("gives one paragraph to many instances with one cause", async () => {
