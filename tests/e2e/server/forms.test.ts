@@ -194,6 +194,11 @@ describe.skipIf(!havePostgres)(`no page undoes a change that it has not shown ($
     const upload = await visitor.form("/app/default/@policies", "Upload a policy");
     expect((await visitor.send(upload, { "path:name": "new", "body:": policy("a") })).status).toBe(303);
     expect((await visitor.send(upload, { "path:name": "new", "body:": policy("b") })).status).toBe(409);
+    // A change to one policy does not stand in the way of another.
+    expect((await visitor.send(upload, { "path:name": "other", "body:": policy("c") })).status).toBe(303);
+    const later = await visitor.form("/app/default/@policies", "Upload a policy");
+    expect((await visitor.send(later, { "path:name": "new", "body:": policy("d") })).status).toBe(303);
+    expect((await visitor.send(later, { "path:name": "new", "body:": policy("e") })).status).toBe(409);
   });
 
   it("names what a restore forgets, and refuses one after a newer version", async () => {

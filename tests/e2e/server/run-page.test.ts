@@ -157,11 +157,16 @@ describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
           VALUES ('grp-1', 'default', 'apply', '', '', false);
         INSERT INTO group_members (group_id, workspace_id, is_required, waits_for, run_id)
           VALUES ('grp-1', '${workspace.id}', true, '{}', '${run}')`);
-      const seen = (await page("run-groups/grp-1")).matchAll(/form="decision" name="([^"]+)" value="([^"]*)"/g);
+      const seen = (await page("run-groups/grp-1")).matchAll(
+        /type="hidden" (?:form="decision" )?name="([^"]+)" value="([^"]*)"/g,
+      );
       const body = new URLSearchParams(Array.from(seen, ([, name, value]) => [name, value]));
       body.set("endpoint", "POST /run-groups/grp-1/actions/apply");
       await addVariable(workspace, "size");
-      const refusal = textOf((await server.send("POST", "/forms", { headers, body: body.toString() })).text);
+      const { text } = await server.send("POST", "/forms", { headers, body: body.toString() });
+      const refusal = textOf(text);
+      expect(text).toContain('<a href="/app/default/run-groups/grp-1">Back</a>');
+      expect(refusal).not.toContain("What you entered");
       expect(refusal).toContain("has a new warning. Variables have changed since this run started (size).");
       expect(textOf(await page("run-groups/grp-1"))).toContain(`${workspace.name}: Variables have changed`);
     });

@@ -11,7 +11,7 @@ import { type Html, live } from "./layout.js";
 export function decisionForm({ http }: AuthenticatedRequest, buttons: readonly Html[], isLive: boolean): Html {
   if (!isLive) return live("buttons", false, false);
   return html`<form id="decision" class="row decision" method="post" action="/forms">
-      ${hidden("back", http.req.path)}<button disabled hidden></button>
+      ${hidden("back", http.req.path)}${hidden("page", http.req.path)}<button disabled hidden></button>
       <input name="text:/comment" maxlength="1000" placeholder="Comment (optional)" aria-label="Comment">${live("buttons", html`${buttons}`)}
     </form>`;
 }

@@ -14,7 +14,7 @@ import { findWorkspaceByName } from "../store/workspaces.js";
 import { sendPage } from "./layout.js";
 import { refusalPage } from "./refusal-page.js";
 import { pageAfterSignIn } from "./session.js";
-import { dependency, isUntouched, type ShownValues, shownIn, shownOnPage } from "./shown-values.js";
+import { dependency, isUntouched, namesToCheck, type ShownValues, shownIn, shownOnPage } from "./shown-values.js";
 
 /** Sends a request to the server itself, with the token, the database and the precondition of `from`. */
 export type Forward = (from: AuthenticatedRequest, path: string, init?: RequestInit) => Promise<Response>;
@@ -98,7 +98,7 @@ async function checkFresh(
     return shownOnPage(await response.text(), fields.get("endpoint") ?? "");
   };
   const present = await look(request.database);
-  const names = [...before.keys()];
+  const names = namesToCheck(fields, before);
   const overwrites = (name: string): boolean =>
     !isUntouched(fields, before, name) && !isUntouched(fields, present, name);
   if (names.some((name) => present.get(name) !== before.get(name) && overwrites(name)))

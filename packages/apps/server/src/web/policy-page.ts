@@ -6,6 +6,7 @@ import { listPolicies, type Policy } from "../store/policies.js";
 import { apiForm, field, textArea } from "./api-forms.js";
 import { ago, type Html } from "./layout.js";
 import { type OrganizationPageRequest, sendOrganizationTab, tabHeading } from "./organization-frame.js";
+import { shownTarget } from "./shown-values.js";
 
 export const policyPage: Route = route(
   "GET /app/:organization/@policies",
@@ -32,12 +33,9 @@ function uploadForm(request: OrganizationPageRequest, policies: readonly Policy[
   const form = { opener: "Upload a policy", look: "primary", heading: "Upload a policy", button: "Upload" } as const;
   const name = html`<input name="path:name" required pattern="[A-Za-z0-9][\\w\\-]*" autocomplete="off">`;
   const fields = html`${sourceFields("")}${field("Name", name, 'Letters, digits, "-" and "_". It replaces a policy of the same name.')}`;
-  return apiForm(
-    request,
-    `PUT /organizations/${request.organization}/policies/:name`,
-    { ...form, dependsOn: policies },
-    fields,
-  );
+  const targets = policies.map((policy) => shownTarget(policy.name, policy.source));
+  const endpoint = `PUT /organizations/${request.organization}/policies/:name` as const;
+  return apiForm(request, endpoint, form, html`${targets}${fields}`);
 }
 
 function changeForms(request: OrganizationPageRequest, { name, source }: Policy): Html {

@@ -5,8 +5,8 @@ import { sendPage, table } from "./layout.js";
 import { pageAfterSignIn } from "./session.js";
 import { isUntouched, shownIn } from "./shown-values.js";
 
-/** The fields that people type in. */
-const typed = /^(?:text|lines|tags|workspaces?|path|body):/;
+/** The fields that people type in. Those with which a decision says what its page has shown are not among them. */
+const typed = /^(?:text|lines|tags|workspaces?|path|body):(?!\/(?:warnings|version)$)/;
 /** Whether a variable is sensitive may have changed, so no value comes back. A variable's name is its plain `key`. */
 const secret = /(?:value|url|token|-key|secret|password|text|string)$/;
 

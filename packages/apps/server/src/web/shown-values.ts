@@ -11,9 +11,22 @@ export type ShownValues = ReadonlyMap<string, string>;
 /** The name under which a form records its `dependsOn`. */
 export const dependency = "depends-on";
 
+const targetPrefix = "target/";
+
 /** Record that the field `name` shows `value`. Boxes that share a name each record their own. */
 export function shown(name: string, value = ""): Html {
   return html`<input type="hidden" name="shown" value="${name} ${digestOf(value)}">`;
+}
+
+/** For a form whose `path:name` chooses what it replaces: record that the page shows `value` under that name. */
+export function shownTarget(name: string, value: string): Html {
+  return shown(targetPrefix + name, value);
+}
+
+/** The records that a form relies on. Of the targets, that is the chosen one, also if the page did not have it. */
+export function namesToCheck(fields: URLSearchParams, before: ShownValues): readonly string[] {
+  const targets = fields.getAll("path:name").map((name) => targetPrefix + name);
+  return [...before.keys().filter((name) => !name.startsWith(targetPrefix)), ...targets];
 }
 
 /** What a form that was sent had shown. */
