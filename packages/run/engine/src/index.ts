@@ -62,6 +62,7 @@ export {
   connectionSchema,
 } from "./providers/provisioner-schemas.js";
 export { schemasByMode } from "./providers/schemas.js";
+export { typePairs } from "./providers/type-pairs.js";
 export { addressAfterMoves, moveObjects as followMovedBlocks } from "./refactoring/move-objects.js";
 export { destinationOf } from "./refactoring/move-statement.js";
 export { provisioningRemovalOf, removalOf, removedBlocks } from "./refactoring/removed-blocks.js";
