@@ -6,7 +6,7 @@ import type { BlockSchema } from "@landform/schema";
 import { toPlainJson } from "../../plain/data.js";
 import { ImportSources } from "../objects/import-block.js";
 import { TypeLists } from "../objects/list-all.js";
-import { formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
+import { coveredReason, formatManaged, type ManagedObjects } from "../objects/managed-objects.js";
 import { firstError, type ReadObject, readObject, type Unread } from "../objects/read-object.js";
 import type { NamingObject } from "../objects/unlistable.js";
 import type { AdoptSession } from "../session.js";
@@ -244,7 +244,10 @@ export class LookUp {
     if (this.#context.taken.has(objectKey(object.type, object.identity, object.source)))
       return { kind: "refused", name, reason: "another block describes the same object" };
     const manager = this.#context.managed.find(object);
-    if (manager === undefined) return undefined;
+    if (manager === undefined) {
+      const covering = this.#context.managed.covering(object);
+      return covering && { kind: "refused", name, reason: coveredReason(covering) };
+    }
     const command = commandFor(this.#context.session.project.dialect.target);
     const advice = manager.config === undefined ? `. If it was moved, run "${command} moves"` : "";
     return { kind: "refused", name, reason: `it is ${formatManaged(manager)} already${advice}` };

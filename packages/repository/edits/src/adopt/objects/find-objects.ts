@@ -8,7 +8,7 @@ import { hasName, hasTags } from "./filters.js";
 import { byTypeAndName, type FoundObject, foundObjectKey, type PartialObject, toFoundObject } from "./found-object.js";
 import { ImportSources } from "./import-block.js";
 import { ServiceObjects } from "./made-by-service.js";
-import { formatManaged, type ManagedObjects } from "./managed-objects.js";
+import { coveredReason, formatManaged, type ManagedObjects } from "./managed-objects.js";
 import { canHaveTags, tagsOf } from "./object-names.js";
 import { Owners, ownedObjectsWarning } from "./owners.js";
 import { readObject } from "./read-object.js";
@@ -145,6 +145,11 @@ class Finder {
       return "managed";
     }
     if (isExcluded) return "excluded";
+    const covering = this.#input.managed.covering(object);
+    if (covering !== undefined) {
+      this.skip(object, coveredReason(covering));
+      return "otherType";
+    }
     if (properType !== undefined) {
       this.skip(object, `it belongs to the type ${properType}, so adopt that type`);
       return "otherType";

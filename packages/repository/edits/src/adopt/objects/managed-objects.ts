@@ -6,6 +6,7 @@ import { compareObjects, proofOfData } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
 import { type Data, identifierNames, parseDocument, stringsIn, textAt, toPlainObject } from "../../plain/data.js";
+import { isSameUnderOtherType, pairedIds, sharesRule } from "./other-types.js";
 
 /** An object that a state has, or that an `import` block is about to add to one. */
 export interface ManagedObject {
@@ -66,10 +67,25 @@ export class ManagedObjects {
     const byId = identifierNames.flatMap((name) => this.holding(textAt(data, name) ?? ""));
     const candidates = new Set([...byId, ...(groups.sort((a, b) => a.length - b.length)[0] ?? [])]);
     const sought = proofOfData(type, data, identity);
-    return [...candidates].find(
-      (each) => compareObjects(sought, proofOfData(each.type, each.data, each.identity)) !== "different",
+    const typed = { type, data, identity };
+    const paired = pairedIds(typed).flatMap((id) => this.holding(id));
+    return (
+      [...candidates].find(
+        (each) => compareObjects(sought, proofOfData(each.type, each.data, each.identity)) !== "different",
+      ) ?? [...candidates, ...paired].find((each) => isSameUnderOtherType(typed, each))
     );
   }
+
+  /** The entry of a state that manages a security group's rule under another type, without recording its ID. */
+  covering({ type, value }: SoughtObject): ManagedObject | undefined {
+    const data = toPlainObject(value);
+    return this.holding(textAt(data, "security_group_id") ?? "").find((each) => sharesRule({ type, data }, each));
+  }
+}
+
+/** Why an object that `covering` has found gets no block. */
+export function coveredReason(manager: ManagedObject): string {
+  return `${formatManaged(manager)} manages a rule with the same ports and source already`;
 }
 
 export function formatManaged({ root, address }: ManagedObject): string {
