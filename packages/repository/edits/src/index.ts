@@ -1,3 +1,5 @@
 // Edits that a plan has proved. Start with proof/prove.ts.
 
+export { writeDraft } from "./files/write-draft.js";
 export { writeMovedBlocks } from "./proof/check-moves.js";
+export { type BlockPlaces, placeMovedBlocks } from "./proof/module-moves.js";

@@ -13,7 +13,7 @@ import { rootsFileName } from "@landform/repository";
 import { flag } from "@landform/system";
 import { movesDocument } from "../views/show-moves.js";
 import { planSelected } from "./change-commands.js";
-import { movesInsideText, writeMovesInside } from "./moves-inside.js";
+import { movesInsideText, placeMovesInside } from "./moves-inside.js";
 import { rootsCommand } from "./roots-command.js";
 
 export const moves = rootsCommand({
@@ -22,7 +22,7 @@ export const moves = rootsCommand({
   options: [
     {
       flag: "-write",
-      text: `Add the blocks to the moved.tf of their root, or to ${rootsFileName} if they move between roots.`,
+      text: `Add the blocks to the moved.tf of their root or local module, or to ${rootsFileName} if they move between roots.`,
     },
     { flag: "-json", text: "Print a JSON document." },
     { flag: "-detailed-exitcode", text: "Exit with 2 if a pair is left for you to decide." },
@@ -37,7 +37,7 @@ export const moves = rootsCommand({
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
     const inside = await findMovesInsideRoots(plan.roots, run);
     if (inside === undefined) return 1;
-    const written = await writeMovesInside(job, flags.write ? inside : []);
+    const { places, written } = await placeMovesInside(job, plan.roots, inside, flags.write);
     const proposed = proposeMoves(plan.roots, set.past?.naming, inside);
     const { blocks, destroyed, undecided } = proposed;
     const directory = set.past?.naming.shown(".") ?? ".";
@@ -46,7 +46,10 @@ export const moves = rootsCommand({
     const isWritten = problems !== undefined && !hasErrors(problems);
     const roots = inside
       .filter(({ found }) => found.blocks.length > 0 || found.ambiguous.length > 0)
-      .map(({ name, found, project }) => ({ root: name, ...movesDocument(found, written.get(name), project) }));
+      .map(({ name, found, project }) => ({
+        root: name,
+        ...movesDocument(found, written.get(name), project, places.get(name)),
+      }));
     const document = {
       format_version: "1.0",
       blocks,
@@ -55,7 +58,7 @@ export const moves = rootsCommand({
       written_to: isWritten ? file : null,
       ...(roots.length > 0 && { roots }),
     };
-    const sections = [movesInsideText(inside, written), movesText(proposed, file, isWritten)];
+    const sections = [movesInsideText(inside, written, places), movesText(proposed, file, isWritten)];
     context.terminal.out(flags.json ? formatDocument(document) : sections.filter(Boolean).join("\n"));
     run.report(undefined, problems ?? []);
     if (hasErrors(problems ?? []) || [...written.values()].includes(undefined)) return 1;

@@ -2,6 +2,7 @@ import { hasErrors } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { formatDocument } from "@landform/json-output";
 import { findProjectMoves, operationCanceled, type Project, parallelismFlag } from "@landform/project";
+import type { State } from "@landform/state";
 import { flag, type OrderedFlag, parseFlags } from "@landform/system";
 import { parallelismProblems } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
@@ -37,7 +38,10 @@ export const moves: Command = {
       "Prints the moved blocks that would turn the plan's destructions and creations into moves. A pair is proposed only if it is evidently one object, which the provider plans without replacement. Other pairs are listed for you to decide, and the output ends with what the plan still destroys. Neither objects nor the state are changed.",
     ],
     options: [
-      { flag: "-write", text: "Add the blocks to moved.tf." },
+      {
+        flag: "-write",
+        text: "Add the blocks to the moved.tf of the root module, or of the local module that they are about.",
+      },
       { flag: "-json", text: "Print a JSON document." },
       { flag: "-detailed-exitcode", text: "Exit with 2 if a pair is left for you to decide." },
       { flag: "-refresh=false", text: "Use the objects as the state has them, without reading them." },
@@ -79,7 +83,7 @@ export const moves: Command = {
         const hasFailed = report(context, [...inputs.warnings, ...found.diagnostics], { sources: project.lookup });
         // An ambiguous pair may be why the plan fails.
         const isShown = found.value !== undefined && (!hasFailed || found.value.ambiguous.length > 0);
-        const isDone = isShown && (await conclude(context, project, found.value, parsed.flags));
+        const isDone = isShown && (await conclude(context, project, session.manager.state, found.value, parsed.flags));
         if (!isDone || hasFailed) return 1;
         return parsed.flags["detailed-exitcode"] && found.value.ambiguous.length > 0 ? 2 : 0;
       });
@@ -93,19 +97,18 @@ export const moves: Command = {
 async function conclude(
   context: CommandContext,
   project: Project,
+  state: State,
   found: FoundMoves,
   { write, json }: { readonly write: boolean; readonly json: boolean },
 ): Promise<boolean> {
-  const isWanted = write && found.blocks.length > 0;
-  const written = isWanted ? await writeBlocks(context, project, found) : undefined;
+  const edits = found.blocks.length > 0 ? await import("@landform/edits") : undefined;
+  const first = { project, variables: context.variables ?? [] };
+  const placed = await edits?.placeMovedBlocks([{ name: undefined, first, state, blocks: found.blocks }]);
+  const places = placed?.places[0];
+  const written = write && places ? await edits?.writeMovedBlocks(first, places.inRoot, placed.draft) : undefined;
   const problems = written?.diagnostics ?? [];
   const file = hasErrors(problems) ? undefined : written?.value;
-  if (json) context.terminal.out(formatDocument({ ...movesDocument(found, file, project) }));
-  else printWithoutKeys(context, movesText(found, file), project);
+  if (json) context.terminal.out(formatDocument({ ...movesDocument(found, file, project, places) }));
+  else printWithoutKeys(context, movesText(found, file, places), project);
   return !report(context, problems);
-}
-
-async function writeBlocks({ variables = [] }: CommandContext, project: Project, { blocks }: FoundMoves) {
-  const { writeMovedBlocks } = await import("@landform/edits");
-  return writeMovedBlocks({ project, variables }, blocks);
 }

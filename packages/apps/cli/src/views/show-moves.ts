@@ -1,12 +1,17 @@
+import path from "node:path";
 import { type AbsResourceInstance, formatAbsResourceInstance, formatModule, formatMoveEndpoint } from "@landform/addrs";
-import { abridge } from "@landform/diagnostics";
+import { abridge, escapeLine } from "@landform/diagnostics";
+import type { BlockPlaces } from "@landform/edits";
 import type { FoundMoves } from "@landform/engine";
 import { hideKeysIn, movedBlocksText, type Project } from "@landform/project";
 
-import { isReadOnlyMode } from "@landform/system";
+import { isReadOnlyMode, withSlashes } from "@landform/system";
 
-/** The blocks, and everything else as comments, so that the whole output is valid in a `.tf` file. */
-export function movesText(found: FoundMoves, writtenTo: string | undefined): string {
+/**
+ * The blocks, and everything else as comments. Unless the blocks have been saved, they have the root module's addresses,
+ * so that the whole output is right in its `.tf` file. `writtenTo` is the root module's file, even if it needed no block.
+ */
+export function movesText(found: FoundMoves, writtenTo: string | undefined, places?: BlockPlaces): string {
   const open = withoutCovered(found);
   const notes = [
     updateNote(found),
@@ -16,19 +21,36 @@ export function movesText(found: FoundMoves, writtenTo: string | undefined): str
     crowdNote(found),
     callNote(found),
     decisionNote(open),
-    conclusion(found, writtenTo),
+    conclusion(found, writtenTo, places),
     obstacleNote(found),
     lossNote(found),
   ];
   const comments = notes.filter(({ length }) => length > 0).map((lines) => lines.map((line) => `# ${line}\n`).join(""));
-  return [movedBlocksText(found.blocks), ...comments].filter(Boolean).join("\n");
+  const blocks =
+    writtenTo === undefined || !places?.inModules.size
+      ? [movedBlocksText(found.blocks)]
+      : filesOf(found, writtenTo, places).map(([file, own]) => `# In ${escapeLine(file)}:\n${movedBlocksText(own)}`);
+  return [...blocks, ...comments].filter(Boolean).join("\n");
+}
+
+/** The files that get blocks, with their blocks. The root module's comes first. */
+function filesOf(
+  { blocks }: Pick<FoundMoves, "blocks">,
+  rootFile: string,
+  places: BlockPlaces | undefined,
+): readonly (readonly [string, FoundMoves["blocks"]])[] {
+  const { inRoot = blocks, inModules = [] } = places ?? {};
+  const modules = [...inModules].map(([file, own]) => [withSlashes(path.relative(".", file)), own] as const);
+  return inRoot.length === 0 && modules.length > 0 ? modules : [[rootFile, inRoot], ...modules];
 }
 
 export function movesDocument(
   { blocks, pairs, ambiguous, undecided, destroyed, replaced }: FoundMoves,
   writtenTo: string | undefined,
   project: Project,
+  places?: BlockPlaces,
 ): object {
+  const files = writtenTo === undefined ? [] : filesOf({ blocks }, writtenTo, places);
   const document = {
     format_version: "1.0",
     blocks: blocks.map(blockDocument),
@@ -43,7 +65,11 @@ export function movesDocument(
     undecided: undecided.map(blockDocument),
     destroyed: destroyed.map(nameOf),
     replaced: replaced.map(nameOf),
-    written_to: writtenTo ?? null,
+    written_to: files[0]?.[0] ?? null,
+    ...(files.length > 0 &&
+      Boolean(places?.inModules.size) && {
+        files: files.map(([file, own]) => ({ path: file, blocks: own.map(blockDocument) })),
+      }),
   };
   return isReadOnlyMode(project.env) ? hideKeysIn(document, project) : document;
 }
@@ -179,10 +205,17 @@ function objects(count: number): string {
   return count === 1 ? "1 object" : `${count} objects`;
 }
 
-function conclusion(found: FoundMoves, writtenTo: string | undefined): readonly string[] {
+function conclusion(
+  found: FoundMoves,
+  writtenTo: string | undefined,
+  places: BlockPlaces | undefined,
+): readonly string[] {
   const { length } = found.pairs;
   if (length === 0)
     return found.undecided.length + componentsThat("keeps", found).length === 0 ? ["No moves to propose."] : [];
-  const next = writtenTo === undefined ? "-write adds them to moved.tf." : `They were added to ${writtenTo}.`;
+  const names = filesOf(found, writtenTo ?? "moved.tf", places).map(([file]) => escapeLine(file));
+  const files = new Intl.ListFormat("en").format(names);
+  const once = places?.inModules.size ? ", once for all instances of a module" : "";
+  const next = writtenTo === undefined ? `-write adds them to ${files}${once}.` : `They were added to ${files}.`;
   return [`These blocks keep ${objects(length)}. ${next}`];
 }

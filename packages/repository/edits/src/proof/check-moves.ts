@@ -1,9 +1,9 @@
 import path from "node:path";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
-import { hideKeys, movedBlocksText } from "@landform/project";
+import { hideKeys, movedBlocksText, type Project } from "@landform/project";
 import { Draft } from "../files/draft.js";
-import { writeDraft } from "../files/write-draft.js";
+import { type ProvedDraft, writeDraft } from "../files/write-draft.js";
 import { OtherEnvironments } from "./other-environments.js";
 import type { RunSetting } from "./planned.js";
 import { markAsProved } from "./proved-draft.js";
@@ -21,23 +21,28 @@ const inStack: Diagnostic = {
   detail: `A Stack has no place for moved blocks, so they are not written. Add them to the module of their component, without the leading module.NAME. Between components, use "state mv".`,
 };
 
+/** The `moved.tf` of one of the project's modules, or the `moved.tofu` that hides it. */
+export function movedFileIn({ sources }: Project, directory: string): string {
+  const isHidden = [...sources.keys()].some((name) => path.relative(directory, name) === "moved.tofu");
+  return path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
+}
+
 /**
- * Add the blocks found by `moves` to the root module's `moved.tf`, or to the `moved.tofu` that hides it, unless they could
- * break another environment. They depend on each other, so all or none are written. The result is the file's name.
+ * Add the blocks found by `moves` to the root module, unless they could break another environment. `base` has the blocks
+ * for local modules. They depend on each other, so all or none are written. The result is the root module's file.
  */
 export async function writeMovedBlocks(
   first: RunSetting,
   blocks: FoundMoves["blocks"],
+  base: ProvedDraft = markAsProved(Draft.empty()),
 ): Promise<WithDiagnostics<string>> {
-  const { directory, env, sources } = first.project;
-  const isHidden = [...sources.keys()].some((name) => path.relative(directory, name) === "moved.tofu");
-  const file = path.join(directory, isHidden ? "moved.tofu" : "moved.tf");
+  const { directory, env } = first.project;
+  const file = movedFileIn(first.project, directory);
   if (first.project.root.module.stackComponents) return { value: file, diagnostics: [inStack] };
   const text = movedBlocksText(blocks);
   if (hideKeys(text, first.project) !== text) return { value: file, diagnostics: [secretKey] };
   const run = { name: undefined, first };
-  const base = Draft.empty();
-  const draft = base.append(file, text);
+  const draft = text === "" ? base : base.append(file, text);
   const reached = await new OtherEnvironments([run], base, { env }).environmentsChangedBetween(base, draft, [run]);
   if (reached.length === 0) return { value: file, diagnostics: await writeDraft(markAsProved(draft)) };
   const refusal = `The plan of ${abridge(namesOf(reached), 5).join(", ")} would fail with these blocks if it still declares one of the old addresses, so they are not written. Make the same change there first, or move this environment's objects with "state mv".`;

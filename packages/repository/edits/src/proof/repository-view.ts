@@ -8,7 +8,7 @@ import {
   ModuleValues,
   readSourceFiles,
 } from "@landform/analysis";
-import type { ConfigFiles } from "@landform/config";
+import type { ConfigFiles, ModuleNode } from "@landform/config";
 import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
 import type { Dialect } from "@landform/dialect";
 import type { FileAccess } from "@landform/lang";
@@ -27,6 +27,8 @@ export interface EnvironmentOptions {
   readonly directory?: string;
   /** The variable files that are given for all roots, as absolute paths. */
   readonly sharedFiles?: readonly string[];
+  /** A further property of a configuration that an edit must not change. */
+  readonly alsoCompared?: (config: ModuleNode) => number;
 }
 
 /** What an environment's configuration gives without a state. */
@@ -123,8 +125,9 @@ export class RepositoryView {
       evaluateAllLocals(values);
       return Array.from(read, realOrAbsolute).includes(realOrAbsolute(file));
     };
+    const further = this.#options.alsoCompared?.(module.root);
     return {
-      digest: digest([hashProviderInputs(values), hasUnseenCode && exposed().map(canonicalValueText)]),
+      digest: digest([hashProviderInputs(values), hasUnseenCode && exposed().map(canonicalValueText), further]),
       outputs: new Map([...outputs.keys()].map((name) => [name, textOf(values.output(name))])),
       hasRead,
     };

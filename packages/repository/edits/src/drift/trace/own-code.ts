@@ -7,14 +7,12 @@ import type { Project } from "@landform/project";
 import type { WatchedPlan } from "@landform/project/watch";
 import { isWithin, realPath } from "@landform/system";
 import type { Draft } from "../../files/draft.js";
+import { downloadDirectories, generatedDirectories } from "../../files/own-path.js";
 import { directoryOf, type Planned } from "../../proof/planned.js";
 import type { ParsedFiles } from "../text/parsed-files.js";
 
 /** The real path of the file to edit, or the reason why the file must not be edited. */
 export type Ownership = { readonly file: string } | { readonly reason: "downloaded" | "program" | "generated" };
-
-const downloadDirectories = [".terraform", ".terragrunt-cache", "node_modules"];
-const generatedDirectories = [".terragrunt-stack", "cdktf.out"];
 
 /** Reads the files of a plan, with the edits made so far, and knows which of them the user maintains. */
 export class OwnCode {
