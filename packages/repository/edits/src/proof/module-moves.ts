@@ -107,7 +107,7 @@ function editableFile(project: Project, module: ModuleMove["module"]): string | 
 }
 
 function fileOf(project: Project, { module }: ModuleNode): string {
-  const directory = path.resolve(project.directory, module.directory);
+  const directory = path.resolve(project.directory, path.relative(project.root.module.directory, module.directory));
   return path.join(realPath(directory) ?? directory, path.basename(movedFileIn(project, directory)));
 }
 
