@@ -56,6 +56,8 @@ export const featureReleases = {
   /** A destroy that only forgets some objects fails, unless `-suppress-forget-errors` is given. */
   forgetErrors: { tofu: "1.12" },
   generateResourceConfig: { terraform: "1.14" },
+  /** The release reads `removed` blocks with `destroy = false`, and `for_each` in `import` blocks. `moves` needs both. */
+  forgettingBlocks: { terraform: "1.7", tofu: "1.10" },
   /** A provider that fails to tell its identity schemas is an error, instead of a provider without identities. */
   identitySchemaErrors: { terraform: "1.12" },
   identityVersionInState: { terraform: "1.12" },

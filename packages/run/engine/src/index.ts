@@ -23,6 +23,7 @@ export { EarlyPlaces } from "./head-start/early-places.js";
 export { EarlyRefresh } from "./head-start/early-refresh.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export { type ModuleMove, moveInModule, movesAlike } from "./moves/module-move.js";
+export { type TypeChange, typeChangesIn } from "./moves/type-changes.js";
 export type {
   ApplyRequest,
   ApplyResult,

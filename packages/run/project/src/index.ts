@@ -68,7 +68,7 @@ export { type BackendChange, initBackend } from "./migration/init-backend.js";
 export type { MigrationAnswer, MigrationQuestion, NameQuestion } from "./migration/migrate-states.js";
 export { appendBlocks, movedBlocksText } from "./moves/moved-file.js";
 export { movesHint } from "./moves/moves-hint.js";
-export { findProjectMoves } from "./moves/project-moves.js";
+export { findProjectMoves, type MovesOptions, planWithBlocks } from "./moves/project-moves.js";
 export { openProject, withLocalModules } from "./open-project.js";
 export { type Filter, filterIn, notInStateError, parseFilter } from "./operations/address-filter.js";
 export {

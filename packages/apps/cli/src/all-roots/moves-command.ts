@@ -11,10 +11,12 @@ import {
 } from "@landform/multi-root";
 import { rootsFileName } from "@landform/repository";
 import { flag } from "@landform/system";
+import { typeChangesDocument, withTypeChanges } from "../operations/type-changes.js";
 import { movesDocument } from "../views/show-moves.js";
 import { planSelected } from "./change-commands.js";
 import { movesInsideText, placeMovesInside } from "./moves-inside.js";
 import { rootsCommand } from "./roots-command.js";
+import { keepRetypedInside, typeChangesInsideText } from "./type-changes-inside.js";
 
 export const moves = rootsCommand({
   synopsis: "moves -all [options]",
@@ -35,10 +37,17 @@ export const moves = rootsCommand({
     const { context, flags, set, run } = job;
     const plan = (await planSelected(job, { onlyExplains: true }))?.first;
     if (plan === undefined || plan.roots.some(isUnplanned)) return 1;
-    const inside = await findMovesInsideRoots(plan.roots, run);
-    if (inside === undefined) return 1;
-    const { places, written } = await placeMovesInside(job, plan.roots, inside, flags.write);
-    const proposed = proposeMoves(plan.roots, set.past?.naming, inside);
+    const renames = await findMovesInsideRoots(plan.roots, run);
+    if (renames === undefined) return 1;
+    const { places, written } = await placeMovesInside(job, plan.roots, renames, flags.write);
+    const hasWriteFailed = [...written.values()].includes(undefined);
+    const types = await keepRetypedInside(job, plan.roots, renames, flags.write && !hasWriteFailed);
+    const inside = renames.map((root) => {
+      const own = types.find(({ names }) => names.includes(root.name));
+      return { ...root, found: withTypeChanges(root.found, own, own?.names.indexOf(root.name)) };
+    });
+    const retyped = types.flatMap(({ names, runs }) => runs.map((found, at) => ({ name: names[at] ?? "", found })));
+    const proposed = proposeMoves(plan.roots, set.past?.naming, [...inside, ...retyped]);
     const { blocks, destroyed, undecided } = proposed;
     const directory = set.past?.naming.shown(".") ?? ".";
     const file = path.posix.join(directory, rootsFileName);
@@ -57,13 +66,21 @@ export const moves = rootsCommand({
       ...(undecided.length > 0 && { undecided }),
       written_to: isWritten ? file : null,
       ...(roots.length > 0 && { roots }),
+      ...(types.length > 0 && {
+        type_changes: types.map((each) => ({ roots: each.names, ...typeChangesDocument(each) })),
+      }),
     };
-    const sections = [movesInsideText(inside, written, places), movesText(proposed, file, isWritten)];
+    const sections = [
+      ...types.map(typeChangesInsideText),
+      movesInsideText(inside, written, places),
+      movesText(proposed, file, isWritten),
+    ];
     context.terminal.out(flags.json ? formatDocument(document) : sections.filter(Boolean).join("\n"));
     run.report(undefined, problems ?? []);
-    if (hasErrors(problems ?? []) || [...written.values()].includes(undefined)) return 1;
+    if (hasErrors(problems ?? []) || hasWriteFailed || types.some(({ hasFailed }) => hasFailed)) return 1;
     const isUndecided =
       undecided.length > 0 ||
+      types.some((each) => each.undecided.length > 0) ||
       inside.some(({ found }) => found.ambiguous.length > 0) ||
       plan.roots.some(({ likelyRename }) => likelyRename !== undefined && likelyRename.block === undefined);
     return flags["detailed-exitcode"] && isUndecided ? 2 : 0;

@@ -1,7 +1,13 @@
-import { hasErrors } from "@landform/diagnostics";
+import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { formatDocument } from "@landform/json-output";
-import { findProjectMoves, operationCanceled, type Project, parallelismFlag } from "@landform/project";
+import {
+  findProjectMoves,
+  type MovesOptions,
+  operationCanceled,
+  type Project,
+  parallelismFlag,
+} from "@landform/project";
 import type { State } from "@landform/state";
 import { flag, type OrderedFlag, parseFlags } from "@landform/system";
 import { parallelismProblems } from "../arguments/operation-flags.js";
@@ -9,6 +15,14 @@ import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
+import {
+  findTypeChanges,
+  saveTypeChanges,
+  type TypeChanges,
+  typeChangesDocument,
+  typeChangesText,
+  withTypeChanges,
+} from "../operations/type-changes.js";
 import { closingSession, isEmptyConfiguration, loadForLocalRun, openState, readInputs } from "../session.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
@@ -36,6 +50,7 @@ export const moves: Command = {
     summary: "Propose moved blocks for what was renamed",
     description: [
       "Prints the moved blocks that would turn the plan's destructions and creations into moves. A pair is proposed only if it is evidently one object, which the provider plans without replacement. Other pairs are listed for you to decide, and the output ends with what the plan still destroys. Neither objects nor the state are changed.",
+      "For a change of type that no moved block can make, such as to a Kubernetes type with _v1, it proposes removed and import blocks, which -write adds to changed-types.tf.",
     ],
     options: [
       {
@@ -78,14 +93,16 @@ export const moves: Command = {
       if (session === undefined) return 1;
       const options = { variables: values, refresh, parallelism, signal, originalDirectory: context.originalDirectory };
       return await closingSession(context, session, async () => {
-        const result = await interrupts.unlessForced(findProjectMoves(project, session.manager.state, options));
+        const { state } = session.manager;
+        const result = await interrupts.unlessForced(search(context, project, state, options));
         const found = result === "abandoned" ? { value: undefined, diagnostics: [operationCanceled] } : result;
         const hasFailed = report(context, [...inputs.warnings, ...found.diagnostics], { sources: project.lookup });
         // An ambiguous pair may be why the plan fails.
         const isShown = found.value !== undefined && (!hasFailed || found.value.ambiguous.length > 0);
-        const isDone = isShown && (await conclude(context, project, session.manager.state, found.value, parsed.flags));
+        const isDone = isShown && (await conclude(context, project, state, found.value, parsed.flags));
         if (!isDone || hasFailed) return 1;
-        return parsed.flags["detailed-exitcode"] && found.value.ambiguous.length > 0 ? 2 : 0;
+        const { ambiguous, typeChanges } = found.value;
+        return parsed.flags["detailed-exitcode"] && (ambiguous.length > 0 || typeChanges?.undecided.length) ? 2 : 0;
       });
     } finally {
       interrupts.dispose();
@@ -93,12 +110,29 @@ export const moves: Command = {
   },
 };
 
+type Found = FoundMoves & { readonly typeChanges?: TypeChanges | undefined };
+
+/** Find the renames, and then the changes of type that remain. */
+async function search(
+  { variables = [] }: CommandContext,
+  project: Project,
+  state: State,
+  options: MovesOptions,
+): Promise<WithDiagnostics<Found | undefined>> {
+  const { value: found, diagnostics } = await findProjectMoves(project, state, options);
+  if (found === undefined || hasErrors(diagnostics)) return { value: found, diagnostics };
+  const run = { name: undefined, first: { project, variables }, state, options, moved: found.blocks };
+  const typeChanges = await findTypeChanges([run], found.destroyed, { env: project.env });
+  if (options.signal?.aborted) return { value: undefined, diagnostics: [operationCanceled] };
+  return { value: { ...withTypeChanges(found, typeChanges), typeChanges }, diagnostics };
+}
+
 /** Write the blocks if that is wanted, and show them. False if they could not be written. */
 async function conclude(
   context: CommandContext,
   project: Project,
   state: State,
-  found: FoundMoves,
+  found: Found,
   { write, json }: { readonly write: boolean; readonly json: boolean },
 ): Promise<boolean> {
   const edits = found.blocks.length > 0 ? await import("@landform/edits") : undefined;
@@ -108,7 +142,16 @@ async function conclude(
   const written = write && places ? await edits?.writeMovedBlocks(first, places.inRoot, placed.draft) : undefined;
   const problems = written?.diagnostics ?? [];
   const file = hasErrors(problems) ? undefined : written?.value;
-  if (json) context.terminal.out(formatDocument({ ...movesDocument(found, file, project, places) }));
-  else printWithoutKeys(context, movesText(found, file, places), project);
-  return !report(context, problems);
+  // The changes of type were proved together with the renames.
+  const saved =
+    write && found.typeChanges && !hasErrors(problems) ? await saveTypeChanges(found.typeChanges) : undefined;
+  const types = saved?.value ?? found.typeChanges;
+  if (json) {
+    const document = movesDocument(found, file, project, places);
+    context.terminal.out(formatDocument({ ...document, ...(types && { type_changes: typeChangesDocument(types) }) }));
+  } else {
+    const parts = [types && typeChangesText(types), movesText(found, file, places)];
+    printWithoutKeys(context, parts.filter(Boolean).join("\n"), project);
+  }
+  return !report(context, [...problems, ...(saved?.diagnostics ?? [])]);
 }

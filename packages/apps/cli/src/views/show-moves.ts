@@ -7,11 +7,14 @@ import { hideKeysIn, movedBlocksText, type Project } from "@landform/project";
 
 import { isReadOnlyMode, withSlashes } from "@landform/system";
 
+/** `hasTypeChanges`: the output also has a part about resources that have changed their type. */
+export type ShownMoves = FoundMoves & { readonly hasTypeChanges?: boolean };
+
 /**
  * The blocks, and everything else as comments. Unless the blocks have been saved, they have the root module's addresses,
  * so that the whole output is right in its `.tf` file. `writtenTo` is the root module's file, even if it needed no block.
  */
-export function movesText(found: FoundMoves, writtenTo: string | undefined, places?: BlockPlaces): string {
+export function movesText(found: ShownMoves, writtenTo: string | undefined, places?: BlockPlaces): string {
   const open = withoutCovered(found);
   const notes = [
     updateNote(found),
@@ -206,11 +209,12 @@ function objects(count: number): string {
 }
 
 function conclusion(
-  found: FoundMoves,
+  found: ShownMoves,
   writtenTo: string | undefined,
   places: BlockPlaces | undefined,
 ): readonly string[] {
   const { length } = found.pairs;
+  if (length === 0 && found.hasTypeChanges) return [];
   if (length === 0)
     return found.undecided.length + componentsThat("keeps", found).length === 0 ? ["No moves to propose."] : [];
   const names = filesOf(found, writtenTo ?? "moved.tf", places).map(([file]) => escapeLine(file));

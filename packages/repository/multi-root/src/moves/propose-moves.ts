@@ -16,9 +16,14 @@ import { abandonedStateNote } from "./abandoned-state.js";
 import { addressesIn, formatMoveEnd, formatRootAddress, movedAddress } from "./follow-moves.js";
 import { managedChanges } from "./guard-moves.js";
 import { guessMovedObjects, type PlannedObject } from "./likely-pairs.js";
-import type { MovesInsideRoot } from "./moves-inside-roots.js";
 
 type Block = Omit<RootMove, "range">;
+
+/** The objects that blocks inside a root keep. */
+interface KeptInside {
+  readonly name: string;
+  readonly found: { readonly pairs: readonly Readonly<Record<"from" | "to", AbsResourceInstance>>[] };
+}
 
 export interface ProposedMoves {
   readonly blocks: readonly MovedBlock[];
@@ -34,7 +39,7 @@ export interface ProposedMoves {
 export function proposeMoves(
   roots: readonly RootPlan[],
   naming?: RootNaming,
-  inside: readonly MovesInsideRoot[] = [],
+  inside: readonly KeptInside[] = [],
 ): ProposedMoves {
   const inFile = (end: MoveEnd): string => formatMoveEnd({ ...end, root: naming?.inFile(end.root) ?? end.root });
   const pairedInside = inside.flatMap(({ name: root, found }) =>

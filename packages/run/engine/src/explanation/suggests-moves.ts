@@ -6,10 +6,12 @@ import type { Dialect } from "@landform/dialect";
 import { referencesIn } from "@landform/lang";
 import { hasLikelyMoves, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { resourceConfig } from "../evaluate/resource-config.js";
+import { typeChangesIn } from "../moves/type-changes.js";
 import { canTrigger } from "../resource/replace-triggers.js";
 
-/** Whether the plan has likely moves, apart from those after which `replace_triggered_by` may replace the object. */
+/** Whether the plan has changes of type, or likely moves other than those after which `replace_triggered_by` may replace the object. */
 export function suggestsMoves(plan: Plan, config: ModuleNode, dialect: Dialect): boolean {
+  if (!plan.errored && typeChangesIn(plan).length > 0) return true;
   let changing: ReadonlySet<string> | undefined;
   const isChanging = (resource: string): boolean => {
     changing ??= new Set(

@@ -9,6 +9,14 @@ export interface TypePair {
   readonly when?: Readonly<Record<string, string>>;
 }
 
+/** Version 3 of the Kubernetes provider has each of these with and without `_v1`. */
+const kubernetesKinds = `api_service certificate_signing_request cluster_role cluster_role_binding config_map cron_job
+  csi_driver default_service_account deployment endpoints horizontal_pod_autoscaler ingress
+  ingress_class job limit_range mutating_webhook_configuration namespace network_policy
+  persistent_volume persistent_volume_claim pod pod_disruption_budget priority_class
+  replication_controller resource_quota role role_binding secret service service_account
+  stateful_set storage_class validating_webhook_configuration`.split(/\s+/);
+
 export const typePairs: readonly TypePair[] = [
   ...["ingress", "egress"].map((type) => ({
     oldType: "aws_security_group_rule",
@@ -16,4 +24,10 @@ export const typePairs: readonly TypePair[] = [
     idAttribute: "security_group_rule_id",
     when: { type },
   })),
+  ...kubernetesKinds.map((kind) => ({
+    oldType: `kubernetes_${kind}`,
+    newType: `kubernetes_${kind}_v1`,
+    idAttribute: "id",
+  })),
+  { oldType: "kubernetes_daemonset", newType: "kubernetes_daemon_set_v1", idAttribute: "id" },
 ];
