@@ -109,7 +109,14 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
     ],
   },
   edits: {
-    order: [["*"], ["files", "plain"], ["proof", "secrets"], ["adopt", "compare", "drift", "upgrade"], ["index.ts"]],
+    order: [
+      ["*"],
+      ["files", "plain"],
+      ["proof", "secrets"],
+      ["adopt", "compare", "drift", "upgrade"],
+      ["retype"],
+      ["index.ts"],
+    ],
   },
   server: {
     order: [

@@ -2,10 +2,10 @@
 
 export { writeDraft } from "./files/write-draft.js";
 export { writeMovedBlocks } from "./proof/check-moves.js";
+export { type BlockPlaces, placeMovedBlocks } from "./proof/module-moves.js";
 export {
   type FoundTypeChanges,
   proveTypeChanges,
   type RetypingRun,
   writeTypeChanges,
-} from "./proof/check-type-changes.js";
-export { type BlockPlaces, placeMovedBlocks } from "./proof/module-moves.js";
+} from "./retype/prove-type-changes.js";

@@ -12,6 +12,7 @@ export { noProgressErrors } from "./explanation/no-progress.js";
 export { rivalsBehind } from "./explanation/rival-blocks.js";
 export { suggestsMoves } from "./explanation/suggests-moves.js";
 export { findTiedChanges, type TiedChanges } from "./explanation/tied-changes.js";
+export { type TypeChange, typeChangesIn } from "./explanation/type-changes.js";
 export { unconfiguredDeletions, unconfiguredDeletionWarning } from "./explanation/unconfigured-deletions.js";
 export {
   componentAddress,
@@ -23,7 +24,6 @@ export { EarlyPlaces } from "./head-start/early-places.js";
 export { EarlyRefresh } from "./head-start/early-refresh.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export { type ModuleMove, moveInModule, movesAlike } from "./moves/module-move.js";
-export { type TypeChange, typeChangesIn } from "./moves/type-changes.js";
 export type {
   ApplyRequest,
   ApplyResult,

@@ -34,3 +34,8 @@ export function heldForReview(draft: ProvedDraft): ProvedDraft {
 export function withReviewFile(draft: ProvedDraft, file: `${string}.review`, text: string): ProvedDraft {
   return markAsProved(draft.replace(file, text));
 }
+
+/** Add blocks that were planned, with its state, in every environment that uses the file. */
+export function withBlocksPlannedEverywhere(file: string, text: string): ProvedDraft {
+  return markAsProved(Draft.empty().append(file, text));
+}

@@ -6,8 +6,8 @@ import type { Dialect } from "@landform/dialect";
 import { referencesIn } from "@landform/lang";
 import { hasLikelyMoves, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import { typeChangesIn } from "../moves/type-changes.js";
 import { canTrigger } from "../resource/replace-triggers.js";
+import { typeChangesIn } from "./type-changes.js";
 
 /** Whether the plan has changes of type, or likely moves other than those after which `replace_triggered_by` may replace the object. */
 export function suggestsMoves(plan: Plan, config: ModuleNode, dialect: Dialect): boolean {

@@ -8,20 +8,20 @@ import { hideKeys, type MovesOptions, movedBlocksText, planWithBlocks } from "@l
 import type { State } from "@landform/state";
 import { Draft } from "../files/draft.js";
 import { writeDraft } from "../files/write-draft.js";
-import { blocksText, type Retyped } from "../retype/blocks-text.js";
+import { bisectCandidates } from "../proof/keep-proved.js";
+import { OtherEnvironments, type OwnRun } from "../proof/other-environments.js";
+import { directoryOf } from "../proof/planned.js";
+import { withBlocksPlannedEverywhere } from "../proof/proved-draft.js";
+import { namesOf } from "../proof/reached.js";
+import type { EnvironmentOptions } from "../proof/repository-view.js";
+import { blocksText, type Retyped } from "./blocks-text.js";
 import {
   objectionToIds,
   objectionToImports,
   objectionToObjects,
   objectionToOthers,
   objectionToRoot,
-} from "../retype/objections.js";
-import { bisectCandidates } from "./keep-proved.js";
-import { OtherEnvironments, type OwnRun } from "./other-environments.js";
-import { directoryOf } from "./planned.js";
-import { markAsProved } from "./proved-draft.js";
-import { namesOf } from "./reached.js";
-import type { EnvironmentOptions } from "./repository-view.js";
+} from "./objections.js";
 
 export interface RetypingRun extends OwnRun {
   readonly state: State;
@@ -95,7 +95,7 @@ export async function proveTypeChanges(
 
 export function writeTypeChanges({ file, text }: FoundTypeChanges): Promise<readonly Diagnostic[]> {
   const note = "# Delete these blocks once every environment has applied them, and before you add an environment.\n";
-  return writeDraft(markAsProved(Draft.empty().append(file, note + text)));
+  return writeDraft(withBlocksPlannedEverywhere(file, note + text));
 }
 
 interface PlannedRun {
