@@ -200,6 +200,32 @@ it.each([
   },
   { reason: "needs Terraform 1.7", files: { "versions.tf": 'terraform { required_version = ">= 1.5" }' } },
   {
+    reason: "uses a provider with for_each",
+    main: `provider "kubernetes" {\n alias = "by"\n for_each = toset(["x"])\n}
+      ${block("a", 'provider = kubernetes.by["x"]\nname = "a"')}`,
+  },
+  {
+    reason: "this unit runs in a copy of its source",
+    main: "",
+    files: { "m/main.tf": named, "unit/terragrunt.hcl": 'terraform {\n source = "../m"\n}' },
+    applies: ["apply -all -auto-approve"],
+    line: "moves -all",
+  },
+  {
+    reason: "a Terraform Stack has no place",
+    main: "",
+    files: {
+      "m/main.tf": named,
+      "shop/main.tfcomponent.hcl": `required_providers {\n kubernetes = { source = "hashicorp/kubernetes" }\n}
+        provider "kubernetes" "main" {}
+        component "m" {\n source = "../m"\n providers = { kubernetes = provider.kubernetes.main }\n}`,
+      "shop/main.tfdeploy.hcl": 'deployment "dev" {\n inputs = {}\n}',
+      "landform.roots.hcl": 'root "shop" {\n backend = "local"\n}',
+    },
+    applies: ["init -all", "apply -all -auto-approve"],
+    line: "moves -all",
+  },
+  {
     reason: "this root has stages",
     files: { "landform.roots.hcl": 'root "." {\n for_each = ["dev"]\n on_demand = ["pr-*"]\n workspace = each.key\n}' },
     applies: ["apply -all -auto-approve"],
@@ -215,8 +241,8 @@ it.each([
     applies: ["init -all", "apply -all -auto-approve"],
     line: "moves -all",
   },
-])("writes nothing, and says: $reason", { timeout }, async ({ reason, line = "moves", ...options }) => {
-  const { run, written } = await retyped(named, options);
+])("writes nothing, and says: $reason", { timeout }, async ({ reason, main = named, line = "moves", ...options }) => {
+  const { run, written } = await retyped(main, options);
   expect(await run(`${line} -write -detailed-exitcode`, 2)).toContain(reason);
   expect(written()).toBeUndefined();
 });
