@@ -61,6 +61,25 @@ it("writes it once for all roots, and prints no saved block as a comment", async
   expect(box.read("dev/moved.tf")).toBe("moved {\n  from = terraform_data.old\n  to   = terraform_data.new\n}\n");
 });
 
+it("saves no module's file if the rest of a caller's blocks is refused", async () => {
+  const own = (name, extra = "") =>
+    `resource "terraform_data" "${name}" {\n  triggers_replace = "own"\n  ${extra}\n}\n`;
+  const { box, run, written } = await renamed({
+    "service/main.tf": service("table"),
+    "dev/own.tf": own("old"),
+    "landform.roots.hcl": 'root "dev" {\n  for_each = ["x", "y"]\n  workspace = each.key\n}\nroot "prod" {}\n',
+  });
+  await run("init -all");
+  await run("apply -all -auto-approve");
+  const perWorkspace = ["x", "y"].map((name) => own(name, `count = terraform.workspace == "${name}" ? 1 : 0`));
+  box.write({ "service/main.tf": service("db"), "dev/own.tf": perWorkspace.join("") });
+  const { code, stdout, stderr } = await box.run(["moves", "-all", "-write"]);
+  expect(stderr, stdout).toContain("Cannot write moved blocks");
+  expect(stdout).not.toContain("They were added");
+  expect(code).toBe(1);
+  expect(written()).toEqual([]);
+});
+
 const elsewhere = `${root([])}moved {\n  from = module.s["c"].terraform_data.table\n  to = terraform_data.own\n}\n`;
 const forgets = "removed {\n  from = module.s.terraform_data.table\n  lifecycle {\n    destroy = false\n  }\n}\n";
 
@@ -70,6 +89,7 @@ it.each([
   ["another root moves the old address elsewhere", { "prod/main.tf": elsewhere }],
   ["another root forgets the old address", { "prod/removed.tf": forgets }],
   ["Git ignores the module", { ".gitignore": "service/\n" }],
+  ["the module is a checkout of its own", { "service/.git": "gitdir: ../.git/modules/service\n" }],
   ["the module is outside the checkout", {}, "dev"],
 ])("writes into the root if %s", async (_, edits, checkout = ".") => {
   const { box, run, written } = await renamed(edits, checkout);

@@ -1,7 +1,7 @@
 // Edits that a plan has proved. Start with proof/prove.ts.
 
-export { writeDraft } from "./files/write-draft.js";
-export { writeMovedBlocks } from "./proof/check-moves.js";
+export { type ProvedDraft, writeDraft } from "./files/write-draft.js";
+export { addMovedBlocks } from "./proof/check-moves.js";
 export { type BlockPlaces, placeMovedBlocks } from "./proof/module-moves.js";
 export {
   type FoundTypeChanges,

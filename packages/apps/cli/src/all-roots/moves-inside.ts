@@ -1,7 +1,7 @@
 // Writes and shows the renames that `moves -all` finds inside roots.
 import path from "node:path";
-import { type Diagnostic, escapeLine, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import type { BlockPlaces } from "@landform/edits";
+import { type Diagnostic, escapeLine, hasErrors } from "@landform/diagnostics";
+import type { BlockPlaces, ProvedDraft } from "@landform/edits";
 import { type MovesInModule, type MovesInsideRoot, movesByModule, type RootPlan } from "@landform/multi-root";
 import { hideKeys, type Project } from "@landform/project";
 import { withSlashes } from "@landform/system";
@@ -23,7 +23,7 @@ export async function placeMovesInside(
   write: boolean,
 ): Promise<{ readonly places: PlacesByRoot; readonly written: WrittenMoves }> {
   if (roots.every(({ found }) => found.blocks.length === 0)) return { places: new Map(), written: new Map() };
-  const { placeMovedBlocks, writeDraft } = await import("@landform/edits");
+  const { placeMovedBlocks } = await import("@landform/edits");
   const runs = planned.flatMap(({ name, shown }) => {
     if (shown === undefined || runsInCopy(job, name, shown.project)) return [];
     const first = { project: shown.project, variables: job.set.roots.get(name)?.options.variables ?? [] };
@@ -32,25 +32,7 @@ export async function placeMovesInside(
   });
   const placed = await placeMovedBlocks(runs);
   const places = new Map(runs.map(({ name }, index) => [name, placed.places[index]]));
-  if (!write) return { places, written: new Map() };
-  const problems = await writeDraft(placed.draft);
-  job.run.report(undefined, problems);
-  if (hasErrors(problems)) return { places, written: new Map(roots.map(({ name }) => [name, undefined])) };
-  const rest = roots.map(({ found, ...root }) => ({
-    ...root,
-    found: { ...found, blocks: places.get(root.name)?.inRoot ?? found.blocks },
-  }));
-  const onlyInModules = rest.filter(({ name, found }) => found.blocks.length === 0 && places.get(name)?.inModules.size);
-  const written = [...onlyInModules.map(({ name }) => [name, "moved.tf"] as const), ...(await writeInRoots(job, rest))];
-  const isPartial = written.some(([name, file]) => file === undefined && places.get(name)?.inModules.size);
-  if (isPartial) job.run.report(undefined, [savedInPart(placed.draft.changes().map((change) => change.path))]);
-  return { places, written: new Map(written) };
-}
-
-function savedInPart(files: readonly string[]): Diagnostic {
-  const names = files.map((file) => withSlashes(path.relative(".", file))).join(", ");
-  const detail = `The blocks for local modules were added to ${names}. Correct the error above, and run this again for the others.`;
-  return { severity: "warning", summary: "Only some moved blocks were saved", detail };
+  return { places, written: write ? await save(job, roots, places, placed.draft) : new Map() };
 }
 
 function runsInCopy({ set }: Job, name: string, project: Project): boolean {
@@ -58,15 +40,40 @@ function runsInCopy({ set }: Job, name: string, project: Project): boolean {
   return unit !== undefined && path.resolve(project.directory) !== unit.directory;
 }
 
-async function writeInRoots(job: Job, roots: readonly MovesInsideRoot[]): Promise<WrittenMoves> {
-  const written = new Map<string, string | undefined>();
-  for (const moves of movesByModule(roots)) {
-    const { value, diagnostics } = await writeModule(job, moves);
-    job.run.report(moves.first.name, diagnostics);
-    const file = hasErrors(diagnostics) ? undefined : withSlashes(path.relative(".", value));
-    for (const name of moves.names) written.set(name, file);
+/**
+ * Save the modules' and the roots' files in one step. A root that is refused stops the others only if some of its blocks
+ * are for a local module, because those were proved together with the rest.
+ */
+async function save(
+  job: Job,
+  roots: readonly MovesInsideRoot[],
+  places: PlacesByRoot,
+  inModules: ProvedDraft,
+): Promise<WrittenMoves> {
+  const { addMovedBlocks, writeDraft } = await import("@landform/edits");
+  const sharing = roots.map(({ name }) => name).filter((name) => places.get(name)?.inModules.size);
+  const written = new Map<string, string | undefined>(sharing.map((name) => [name, "moved.tf"]));
+  const rest = roots.map((root) => ({
+    ...root,
+    found: { ...root.found, blocks: places.get(root.name)?.inRoot ?? root.found.blocks },
+  }));
+  let draft = inModules;
+  for (const moves of movesByModule(rest)) {
+    const { name, project } = moves.first;
+    const first = { project, variables: job.set.roots.get(name)?.options.variables ?? [] };
+    const refusal = refusalOf(job, moves);
+    const { value, diagnostics } = refusal
+      ? { value: undefined, diagnostics: [refusal] }
+      : await addMovedBlocks(first, moves.blocks, draft);
+    job.run.report(name, diagnostics);
+    draft = value?.draft ?? draft;
+    const file = value && !hasErrors(diagnostics) ? withSlashes(path.relative(".", value.file)) : undefined;
+    for (const each of moves.names) written.set(each, file);
   }
-  return written;
+  const isWhole = sharing.every((name) => written.get(name) !== undefined);
+  const problems = isWhole ? await writeDraft(draft) : [];
+  job.run.report(undefined, problems);
+  return isWhole && !hasErrors(problems) ? written : new Map(roots.map(({ name }) => [name, undefined]));
 }
 
 /** What `moves` prints for each root, with unsaved blocks as comments, because they do not belong in the roots file. */
@@ -87,19 +94,13 @@ export function movesInsideText(
   return sections.join("\n");
 }
 
-async function writeModule(job: Job, moves: MovesInModule): Promise<WithDiagnostics<string>> {
-  const { name, project } = moves.first;
-  const root = job.set.roots.get(name);
-  const refuse = (detail: string): WithDiagnostics<string> => ({
-    value: "",
-    diagnostics: [{ severity: "error", summary: "Cannot write moved blocks", detail }],
-  });
-  if (moves.hasConflict)
+function refusalOf(job: Job, { first, names, hasConflict }: MovesInModule): Diagnostic | undefined {
+  const refuse = (detail: string): Diagnostic => ({ severity: "error", summary: "Cannot write moved blocks", detail });
+  if (hasConflict)
     return refuse(
-      `${moves.names.join(", ")} share their code, but need different blocks for one address. Move the objects in each state instead.`,
+      `${names.join(", ")} share their code, but need different blocks for one address. Move the objects in each state instead.`,
     );
-  if (runsInCopy(job, name, project))
-    return refuse("This unit runs in a copy of its source. Add the blocks to that source yourself.");
-  const { writeMovedBlocks } = await import("@landform/edits");
-  return writeMovedBlocks({ project, variables: root?.options.variables ?? [] }, moves.blocks);
+  return runsInCopy(job, first.name, first.project)
+    ? refuse("This unit runs in a copy of its source. Add the blocks to that source yourself.")
+    : undefined;
 }

@@ -139,9 +139,10 @@ async function conclude(
   const first = { project, variables: context.variables ?? [] };
   const placed = await edits?.placeMovedBlocks([{ name: undefined, first, state, blocks: found.blocks }]);
   const places = placed?.places[0];
-  const written = write && places ? await edits?.writeMovedBlocks(first, places.inRoot, placed.draft) : undefined;
-  const problems = written?.diagnostics ?? [];
-  const file = hasErrors(problems) ? undefined : written?.value;
+  const added = write && places ? await edits?.addMovedBlocks(first, places.inRoot, placed.draft) : undefined;
+  const refusals = added?.diagnostics ?? [];
+  const problems = edits && added && !hasErrors(refusals) ? await edits.writeDraft(added.value.draft) : refusals;
+  const file = hasErrors(problems) ? undefined : added?.value.file;
   // The changes of type were proved together with the renames.
   const saved =
     write && found.typeChanges && !hasErrors(problems) ? await saveTypeChanges(found.typeChanges) : undefined;

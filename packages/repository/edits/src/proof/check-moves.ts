@@ -2,8 +2,7 @@ import path from "node:path";
 import { abridge, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
 import type { FoundMoves } from "@landform/engine";
 import { hideKeys, movedBlocksText, type Project } from "@landform/project";
-import { Draft } from "../files/draft.js";
-import { type ProvedDraft, writeDraft } from "../files/write-draft.js";
+import type { ProvedDraft } from "../files/write-draft.js";
 import { OtherEnvironments } from "./other-environments.js";
 import type { RunSetting } from "./planned.js";
 import { markAsProved } from "./proved-draft.js";
@@ -28,25 +27,26 @@ export function movedFileIn({ sources }: Project, directory: string): string {
 }
 
 /**
- * Add the blocks found by `moves` to the root module, unless they could break another environment. `base` has the blocks
- * for local modules. They depend on each other, so all or none are written. The result is the root module's file.
+ * Add the blocks found by `moves` to the root module's `file` in the draft `base`, unless they could break another
+ * environment. They depend on each other, so after an error the draft has none of them.
  */
-export async function writeMovedBlocks(
+export async function addMovedBlocks(
   first: RunSetting,
   blocks: FoundMoves["blocks"],
-  base: ProvedDraft = markAsProved(Draft.empty()),
-): Promise<WithDiagnostics<string>> {
+  base: ProvedDraft,
+): Promise<WithDiagnostics<{ readonly file: string; readonly draft: ProvedDraft }>> {
   const { directory, env } = first.project;
   const file = movedFileIn(first.project, directory);
-  if (first.project.root.module.stackComponents) return { value: file, diagnostics: [inStack] };
+  const value = { file, draft: base };
+  if (first.project.root.module.stackComponents) return { value, diagnostics: [inStack] };
   const text = movedBlocksText(blocks);
-  if (hideKeys(text, first.project) !== text) return { value: file, diagnostics: [secretKey] };
+  if (hideKeys(text, first.project) !== text) return { value, diagnostics: [secretKey] };
   const run = { name: undefined, first };
   const draft = text === "" ? base : base.append(file, text);
   const reached = await new OtherEnvironments([run], base, { env }).environmentsChangedBetween(base, draft, [run]);
-  if (reached.length === 0) return { value: file, diagnostics: await writeDraft(markAsProved(draft)) };
+  if (reached.length === 0) return { value: { file, draft: markAsProved(draft) }, diagnostics: [] };
   const refusal = `The plan of ${abridge(namesOf(reached), 5).join(", ")} would fail with these blocks if it still declares one of the old addresses, so they are not written. Make the same change there first, or move this environment's objects with "state mv".`;
   const detail = [refusal, ...doubtParagraphs("The blocks", reached)].join("\n\n");
   const summary = "Moved blocks do not fit every environment";
-  return { value: file, diagnostics: [{ severity: "error", summary, detail }] };
+  return { value, diagnostics: [{ severity: "error", summary, detail }] };
 }

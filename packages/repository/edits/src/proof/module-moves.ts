@@ -1,4 +1,5 @@
 // Decides which of the blocks that `moves` has found go into a local module, once for all its instances.
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { formatMoveEndpoint } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
@@ -6,7 +7,7 @@ import { type FoundMoves, type ModuleMove, moveInModule, movesAlike } from "@lan
 import { movedBlocksText, type Project } from "@landform/project";
 import { repositoryTop } from "@landform/repository";
 import type { State } from "@landform/state";
-import { isWithin, realPath } from "@landform/system";
+import { ancestorsOf, isWithin, realPath } from "@landform/system";
 import { Draft } from "../files/draft.js";
 import { ignoredFiles } from "../files/ignored-files.js";
 import { isOwnPath } from "../files/own-path.js";
@@ -103,7 +104,10 @@ function editableFile(project: Project, module: ModuleMove["module"]): string | 
   const file = fileOf(project, node);
   const top = realPath(repositoryTop(project.directory));
   const isLink = (realPath(file) ?? file) !== file;
-  return top !== undefined && isWithin(file, top) && isOwnPath(path.relative(top, file)) && !isLink ? file : undefined;
+  if (top === undefined || isLink || !isWithin(file, top) || !isOwnPath(path.relative(top, file))) return undefined;
+  // The checkout's next commit would not have a file of a submodule.
+  const checkout = ancestorsOf(path.dirname(file)).find((each) => existsSync(path.join(each, ".git")));
+  return checkout === undefined || checkout === top ? file : undefined;
 }
 
 function fileOf(project: Project, { module }: ModuleNode): string {
