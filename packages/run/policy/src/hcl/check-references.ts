@@ -23,7 +23,7 @@ export class ReferenceCheck {
 
   /** Returns which of `attrs`, `prior_attrs` and `meta` the expression reads, also through locals. */
   expression(expression: Expression, place: Place): ReadonlySet<string> {
-    const traversals = traversalsIn(expression, (call) => checkCall(call, this.#diags));
+    const traversals = traversalsIn(expression, (call) => checkCall(call, expression, this.#diags));
     return new Set(traversals.flatMap((traversal) => [...this.#reference(traversal, place)]));
   }
 

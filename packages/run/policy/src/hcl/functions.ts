@@ -24,7 +24,16 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type Dialect, didYouMean, type FunctionCallExpression, type FunctionTable } from "@landform/hcl";
+import {
+  type Dialect,
+  didYouMean,
+  type Expression,
+  type FunctionCallExpression,
+  type FunctionTable,
+  functionCallsIn,
+  type MissingFunction,
+  walkExpressions,
+} from "@landform/hcl";
 import { compilePattern, firstMatch, functionTable } from "@landform/lang";
 import { problem } from "./decode.js";
 import { getResources } from "./get-resources.js";
@@ -83,24 +92,47 @@ export function policyFunctions(getresources: CtyFunction): FunctionTable {
   return {
     get: (name) => (name === "core::getresources" ? getresources : functions.get(name)?.()),
     names: () => functions.keys(),
+    explainMissing,
   };
 }
 
-export function checkCall({ name, nameRange, args, expandLast }: FunctionCallExpression, diags: DiagnosticSink): void {
+/** A misspelled function on one side of a conditional is an error only if that side is taken: published policies have some. */
+export function checkCall(call: FunctionCallExpression, whole: Expression, diags: DiagnosticSink): void {
+  const { name, nameRange, args, expandLast } = call;
   const fn = functions.get(name)?.();
-  if (name === "core::gethttprequest" || name === "core::getdatasource" || name.startsWith("plugin::")) {
-    const detail = `Landform does not have ${name}. Pass the data as an input, or write this policy in TypeScript.`;
-    diags.add(problem("Policy function is not supported", detail, nameRange));
-  } else if (fn === undefined) {
-    const hint = functions.has(`core::${name}`) ? ` Write core::${name}.` : didYouMean(name, [...functions.keys()]);
-    diags.add(problem("Call to unknown function", `The policy language has no function "${name}".${hint}`, nameRange));
-  } else if (
-    !expandLast &&
-    (fn.variadic === undefined ? args.length !== fn.parameters.length : args.length < fn.parameters.length)
-  ) {
-    const detail = `${name} takes ${fn.variadic === undefined ? "" : "at least "}${fn.parameters.length}, but this call has ${args.length}.`;
-    diags.add(problem("Wrong number of function arguments", detail, nameRange));
+  if (fn === undefined) {
+    const { summary, detail } = explainMissing(name);
+    if (isUnsupported(name) || !isConditional(call, whole)) diags.add(problem(summary, detail, nameRange));
+    return;
   }
+  const { variadic, parameters } = fn;
+  if (expandLast || args.length === parameters.length || (variadic !== undefined && args.length > parameters.length))
+    return;
+  const detail = `${name} takes ${variadic === undefined ? "" : "at least "}${parameters.length}, but this call has ${args.length}.`;
+  diags.add(problem("Wrong number of function arguments", detail, nameRange));
+}
+
+function isConditional(call: FunctionCallExpression, whole: Expression): boolean {
+  const sides: Expression[] = [];
+  walkExpressions(whole, (inner) => {
+    if (inner.kind === "conditional") sides.push(inner.whenTrue, inner.whenFalse);
+  });
+  return sides.some((side) => functionCallsIn(side).includes(call));
+}
+
+function isUnsupported(name: string): boolean {
+  return name === "core::gethttprequest" || name === "core::getdatasource" || name.startsWith("plugin::");
+}
+
+/** As a refusal, which `core::try` does not hide. */
+function explainMissing(name: string): MissingFunction {
+  if (isUnsupported(name)) {
+    const detail = `Landform does not have ${name}. Pass the data as an input, or write this policy in TypeScript.`;
+    return { summary: "Policy function is not supported", detail, isRefusal: true };
+  }
+  const hint = functions.has(`core::${name}`) ? ` Write core::${name}.` : didYouMean(name, [...functions.keys()]);
+  const detail = `The policy language has no function "${name}".${hint}`;
+  return { summary: "Call to unknown function", detail, isRefusal: true };
 }
 
 /** A primitive as it is, and anything else as JSON. `undefined` if a part is unknown. */

@@ -22,6 +22,7 @@ import {
   parseConfig,
   type Scope,
 } from "@landform/hcl";
+import { mockCompleter } from "./complete-mocks.js";
 import { checkSettings, constantOf, declare, problem, schemaOf } from "./decode.js";
 import { dialect, policyFunctions } from "./functions.js";
 import { getResources, hasAttributes } from "./get-resources.js";
@@ -85,12 +86,15 @@ export function readTestFile({ filename, text }: NamedText, diags: DiagnosticLis
       const schema = { data: dataSchema, resource: resourceSchema }[block.type] ?? otherMockSchema;
       const content = contentOf(block.body, schema, diags);
       const attrs = content.attributes.get("attrs") ?? content.attributes.get("prior_attrs");
-      declare(named, "mock", addressOf(block), { range: block.headerRange, expression: attrs?.expression }, diags);
+      // Published tests repeat names. Each such mock is a case, and a reference means the first.
+      named.getOrInsert(addressOf(block), { range: block.headerRange, expression: attrs?.expression });
       if (block.type !== "data") contents.set(block, content);
     }
   }
   const scope = scopeOf(named, diags);
-  const mocks = [...contents].map(([block, content]) => readMock(block, content, scope, diags));
+  const written = [...contents].map(([block, content]) => readMock(block, content, scope, diags));
+  const complete = mockCompleter(written.map(({ subject }) => subject));
+  const mocks = written.map((mock) => ({ ...mock, subject: complete(mock.subject) }));
   const inputs = inputsIn(blocks, scope, diags);
   return diags.hasErrors ? undefined : { targets, inputs, mocks };
 }

@@ -59,7 +59,9 @@ function targetsOf(
   const found = targets.paths.flatMap((target) => {
     const path = join(directory, target, ".");
     const inside = path === "." ? "" : path + sep;
-    const matching = [...policies].filter(([name]) => name === path || name.startsWith(inside));
+    const matching = [...policies].filter(
+      ([name]) => name === path || name === `${path}.policy.hcl` || name.startsWith(inside),
+    );
     if (matching.length === 0) {
       const detail = `No policy file is at ${quoted(target)}. A target starts from the test's directory, and lies among the policies that are tested.`;
       diags.add(problem("Test target not found", detail, targets.range));
