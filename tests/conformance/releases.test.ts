@@ -104,7 +104,8 @@ describe("what later releases add", () => {
     'resource "terraform_data" "a" {\nprovisioner "remote-exec" {\ninline = []\nconnection {\ntype = "winrm"\nhost = "h"\n}\n}\n}';
   const requirement = "terraform {\nrequired_providers {\nnull = { version = var.v }\n}\n}";
   it.each([
-    ["terraform-1.17 apply -policies=p", "", "Unsupported option -policies"],
+    ["terraform-1.16 apply -policies=p", "", "Unsupported option -policies"],
+    ["terraform-1.17 apply -policies=p", "", "Failed to read policies"],
     ["tofu-1.13 plan", 'output "o" { value = base64gzip(format("%65536s", "a")) }', "compresses more than 65535 bytes"],
     [
       "tofu-1.13 plan",

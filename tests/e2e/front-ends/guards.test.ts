@@ -176,6 +176,17 @@ const rows: readonly Row[] = [
     },
   },
   {
+    guard: "a policy in HCL stops the change whose value the plan did not know",
+    prepare: (world) => world.commit(world.root("app", object("a"), object("b", "input = terraform_data.a.id"))),
+    async test(world, { apply }) {
+      const enforce = 'enforce {\n condition = attrs.input == null || attrs.input == "x"\n error_message = "No ID."\n}';
+      world.outside.write({ "late.policy.hcl": `resource_policy "terraform_data" "late" {\n${enforce}\n}` });
+      const policy = path.join(world.outside.directory, "late.policy.hcl");
+      expect(await apply({ ...app, policy })).toEqual(failed(/Denied by policy "resource_policy.terraform_data.late".*No ID/s));
+      expect(world.objects(app.root)).toEqual(["a"]);
+    },
+  },
+  {
     guard: "a policy stops a destroy",
     except: noDestroy,
     prepare: (world) => world.deploy(world.root("app", object("a"))),

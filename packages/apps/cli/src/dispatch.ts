@@ -89,7 +89,7 @@ async function runCommand(
     context.terminal.out(renderUsage(command.usage, context.program));
     return 0;
   }
-  const refusal = refusedOption(args);
+  const refusal = refusedOption(args, context);
   if (refusal !== undefined)
     return (await import("./views/report.js")).reportError(context, refusal.summary, refusal.detail);
   const isHere = context.rootDirectory === undefined;

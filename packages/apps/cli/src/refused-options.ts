@@ -1,19 +1,15 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature, isOwnName } from "@landform/dialect";
+import { takeFlags } from "@landform/system";
+import type { CommandContext } from "./command.js";
 
-/** Options of Terraform and OpenTofu that landform lacks. Each adds a check, so a run without it would be less safe. */
-const refused: ReadonlyMap<string, string> = new Map([
-  [
-    "policies",
-    "landform cannot evaluate the .policy.hcl files of Terraform 1.17. Run this with Terraform, or write the rules in TypeScript and pass them with -policy.",
-  ],
-]);
-
-export function refusedOption(args: readonly string[]): Pick<Diagnostic, "summary" | "detail"> | undefined {
-  for (const argument of args) {
-    if (argument === "--") break;
-    const name = /^--?([a-z]+)(=|$)/.exec(argument)?.[1] ?? "";
-    const detail = refused.get(name);
-    if (detail !== undefined) return { summary: `Unsupported option -${name}`, detail };
-  }
-  return undefined;
+/** Under another tool's name, `-policies` needs a release that has it, so that a script also runs with that tool. */
+export function refusedOption(
+  args: readonly string[],
+  { program, dialect }: CommandContext,
+): Pick<Diagnostic, "summary" | "detail"> | undefined {
+  if (isOwnName(program) || hasFeature(dialect, "policiesOption")) return undefined;
+  if (takeFlags(args, ["policies"]).taken.length === 0) return undefined;
+  const detail = "Only Terraform 1.17 and later have -policies. Select such a release, or run this command as landform.";
+  return { summary: "Unsupported option -policies", detail };
 }

@@ -177,8 +177,8 @@ export type DiagnosticExtra =
   | { readonly kind: "interruptedRun"; readonly unknown: readonly UnknownOutcome[] }
   /** An apply refuses to repeat interrupted creates. `command` is `state recover` for that state. `canAdopt`: a journal has some of the objects. */
   | { readonly kind: "repeatedCreates"; readonly command: string; readonly canAdopt: boolean }
-  /** A finding or a failure of the policy with this name. */
-  | { readonly kind: "policy"; readonly policy: string }
+  /** A finding or a failure of the policy with this name. `isInformation`: it is no problem, and is shown as plain lines. */
+  | { readonly kind: "policy"; readonly policy: string; readonly isInformation?: boolean }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**

@@ -93,6 +93,7 @@ export const featureReleases = {
   mockEphemeralBlocks: { terraform: "1.17" },
   mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
+  policiesOption: { terraform: "1.17" },
   /** `oci://` module sources, `oci_mirror` and the credentials blocks for them. */
   ociRegistries: { tofu: "1.10" },
   outputTypes: { terraform: "1.15" },

@@ -57,7 +57,7 @@ function remains(_item: PolicyChange, { change }: ResourceInstanceChange): _item
   return change.after.kind !== "null" && change.action !== "forget";
 }
 
-function schemaOf(
+export function schemaOf(
   { schemasOf }: PlanToCheck,
   { provider, address: { resource } }: ResourceInstanceChange,
 ): BlockSchema | undefined {

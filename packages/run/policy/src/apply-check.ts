@@ -14,6 +14,16 @@ export interface ApplyCheck extends ApplyGuard {
   finish(): Promise<readonly Diagnostic[]>;
 }
 
+export function combinedChecks(checks: readonly ApplyCheck[]): ApplyCheck {
+  return {
+    before: async (step, value) => (await Promise.all(checks.map((check) => check.before(step, value)))).flat(),
+    applied(address, value) {
+      for (const check of checks) check.applied(address, value);
+    },
+    finish: async () => (await Promise.all(checks.map((check) => check.finish()))).flat(),
+  };
+}
+
 interface CheckedPlan {
   readonly input: PolicyInput;
   /** The findings about the plan, which are not repeated. */

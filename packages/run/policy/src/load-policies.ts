@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Limiter } from "@landform/dag";
-import { DiagnosticList, type DiagnosticSink, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, fileProblem, isRecord, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Loader } from "@landform/typescript-loader";
 import type { Definitions } from "./definitions.js";
 import { exportedPolicies } from "./exported-policies.js";
@@ -16,8 +16,16 @@ export interface PolicyRuntime {
   readonly limiter: Limiter;
 }
 
+/** Texts in Terraform's policy language. They get these inputs, and none from the environment. */
+export interface PolicyTexts {
+  readonly files: readonly { readonly filename: string; readonly text: string }[];
+  readonly inputs: Readonly<Record<string, string>>;
+}
+
 export interface LoadedPolicies {
   readonly policies: readonly Policy[];
+  /** The `.policy.hcl` files of each source that has any. They are not read yet. */
+  readonly hclSources: readonly (readonly string[] | PolicyTexts)[];
   /** The file that each policy was loaded from, unless it was passed as an object. */
   readonly files: ReadonlyMap<Policy, string>;
   readonly runtime: PolicyRuntime;
@@ -25,23 +33,27 @@ export interface LoadedPolicies {
 
 /** The policies in files and directories, each once. A path that gives none is an error, because it would approve everything. */
 export async function loadPolicies(
-  sources: readonly (string | Policy)[],
+  sources: readonly (string | Policy | PolicyTexts)[],
   runtime: PolicyRuntime,
 ): Promise<WithDiagnostics<LoadedPolicies>> {
   const diags = new DiagnosticList();
   const policies = new Set<Policy>();
   const files = new Map<Policy, string>();
+  const hclSources = new Map<unknown, readonly string[] | PolicyTexts>();
   for (const source of sources) {
     if (typeof source === "string") {
-      for (const file of await policyFiles(source, diags))
+      const found = await policyFiles(source, diags);
+      if (found.some(isHcl)) hclSources.set(path.resolve(source), found.filter(isHcl));
+      for (const file of found.filter((each) => !isHcl(each)))
         for (const policy of await loadFile(file, runtime, diags)) {
           policies.add(policy);
           if (!files.has(policy)) files.set(policy, path.resolve(file));
         }
     } else if (isPolicy(source)) policies.add(source);
+    else if (isRecord(source) && Array.isArray(source.files)) hclSources.set(source, source);
     else addError(diags, "Invalid policy", `Neither a path nor a policy was given. ${policyShape}`);
   }
-  return { value: { policies: [...policies], files, runtime }, diagnostics: diags.items };
+  return { value: { policies: [...policies], hclSources: [...hclSources.values()], files, runtime }, diagnostics: diags.items };
 }
 
 async function policyFiles(source: string, diags: DiagnosticSink): Promise<readonly string[]> {
@@ -49,7 +61,7 @@ async function policyFiles(source: string, diags: DiagnosticSink): Promise<reado
     if (!(await stat(source)).isDirectory()) return [source];
     const files = await filesBelow(source);
     if (files.length === 0)
-      addError(diags, "No policies found", `The directory ${quoted(source)} has no .ts or .js file with a policy.`);
+      addError(diags, "No policies found", `The directory ${quoted(source)} has no .policy.hcl, .ts or .js file with a policy.`);
     // Rego is an error unless a policy may pass it to a tool, because nothing else would run it.
     const [rego, others] = [files.find(isRego), files.filter((file) => !isRego(file))];
     if (rego === undefined) return others;
@@ -62,8 +74,10 @@ async function policyFiles(source: string, diags: DiagnosticSink): Promise<reado
 }
 
 const script = /\.[cm]?[jt]s$/;
-const ignored = /^[._]|^node_modules$|\.(d|test|spec)\.[cm]?[jt]s$|\.(md|map|json|orig|bak)$|~$/;
-const otherCode = /\.([cm]?[jt]sx?|rego|sentinel)$/i;
+const ignored = /^[._]|^node_modules$|\.(d|test|spec)\.[cm]?[jt]s$|\.policytest\.hcl$|\.(md|map|json|orig|bak)$|~$/;
+const otherCode = /\.([cm]?[jt]sx?|rego|sentinel|policy\.hcl)$/i;
+const policyText = /definePolicy\(|^(?:resource|provider|module)_policy +"/m;
+const isHcl = (file: string): boolean => file.endsWith(".policy.hcl");
 const isRego = (file: string): boolean => file.endsWith(".rego");
 
 /** Includes the files that have policies but cannot be loaded, so that they are reported. */
@@ -74,7 +88,7 @@ async function filesBelow(directory: string): Promise<readonly string[]> {
     if (ignored.test(name)) continue;
     const stats = await stat(entry);
     if (stats.isDirectory()) files.push(...(await filesBelow(entry)));
-    else if (otherCode.test(name) || (stats.isFile() && (await readFile(entry)).includes("definePolicy(")))
+    else if (otherCode.test(name) || (stats.isFile() && policyText.test(await readFile(entry, "latin1"))))
       files.push(entry);
   }
   return files;
@@ -86,7 +100,7 @@ async function loadFile(
   diags: DiagnosticSink,
 ): Promise<readonly Policy[]> {
   if (!script.test(file)) {
-    const detail = `${quoted(file)} cannot be run: policies are in .ts, .mts, .cts, .js, .mjs or .cjs files. ${isRego(file) ? regoAdvice : skipping}`;
+    const detail = `${quoted(file)} cannot be run: policies are in .policy.hcl, .ts, .mts, .cts, .js, .mjs or .cjs files. ${isRego(file) ? regoAdvice : skipping}`;
     addError(diags, "Invalid policy", detail);
     return [];
   }

@@ -1,8 +1,10 @@
 import { objectValue } from "@landform/cty";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
-import { type ApplyCheck, Rechecks } from "./apply-check.js";
+import { type ApplyCheck, combinedChecks, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
+import type { HclCheck } from "./hcl-check/hcl-check.js";
+import type { HclPolicies } from "./hcl-check/load-sets.js";
 import { inTurn } from "./in-turn.js";
 import type { LoadedPolicies } from "./load-policies.js";
 import { maskFindings } from "./mask-findings.js";
@@ -21,27 +23,34 @@ export class PlanCheck {
   readonly #reads = new PlanReads();
   /** Findings that a policy has reported after its run had ended. */
   readonly #late: Diagnostic[] = [];
+  readonly #sets: readonly HclPolicies[];
+  #hcl: HclCheck | undefined;
   #findings: readonly Diagnostic[] = [];
 
-  constructor(loaded: LoadedPolicies, subject: PlanToCheck) {
+  constructor(loaded: LoadedPolicies, subject: PlanToCheck, sets: readonly HclPolicies[] = []) {
+    this.#sets = sets;
     this.#loaded = loaded;
     this.#subject = subject;
     this.#input = buildInput(subject);
   }
 
   get names(): readonly string[] {
-    return this.#loaded.policies.map(({ name }) => name);
+    return [...this.#loaded.policies.map(({ name }) => name), ...(this.#hcl?.names ?? [])];
   }
 
   /** The names of the policies that have read an unknown value. */
   get pending(): readonly string[] {
-    return Array.from(this.#reads.pending, ({ name }) => name);
+    return [...Array.from(this.#reads.pending, ({ name }) => name), ...(this.#hcl?.pending ?? [])];
   }
 
   /** Run every policy on the plan, and return their findings. */
   async run(): Promise<readonly Diagnostic[]> {
     this.#findings = await this.#run(this.#loaded.policies, this.#input.whole);
-    return maskFindings(this.#findings, this.#subject, this.#input);
+    if (this.#sets.length > 0) {
+      const { HclCheck } = await import("./hcl-check/index.js");
+      this.#hcl = new HclCheck(this.#sets, this.#subject, this.#input);
+    }
+    return maskFindings([...this.#findings, ...(this.#hcl?.run() ?? [])], this.#subject, this.#input);
   }
 
   /** The guard for an apply, if any policy waits for a value. `plan` may have values for variables that were unknown. */
@@ -49,9 +58,10 @@ export class PlanCheck {
     const input = this.#input;
     const masked = (findings: readonly Diagnostic[]): readonly Diagnostic[] =>
       maskFindings(findings, { ...this.#subject, plan }, input);
-    if (hasErrors(this.#late) || this.#reads.isEmpty) return { value: undefined, diagnostics: masked(this.#late) };
+    const hcl = this.#hcl?.startApply({ ...this.#subject, plan }, masked);
+    if (hasErrors(this.#late) || this.#reads.isEmpty) return { value: hcl, diagnostics: masked(this.#late) };
     for (const slot of input.slots.values()) slot.set(undefined);
-    const value = new Rechecks({
+    const rechecks = new Rechecks({
       input,
       reported: this.#findings,
       reads: this.#reads,
@@ -63,7 +73,8 @@ export class PlanCheck {
       masked,
     });
     const variables = objectValue(rootVariables(plan, this.#subject.root));
-    return { value, diagnostics: await value.check(variablesKey, variables) };
+    const value = hcl ? combinedChecks([rechecks, hcl]) : rechecks;
+    return { value, diagnostics: await rechecks.check(variablesKey, variables) };
   }
 
   #run(policies: readonly Policy[], items: Items): Promise<readonly Diagnostic[]> {

@@ -19,6 +19,8 @@ export interface PlanToCheck {
   /** The providers of the plan and its configuration. */
   readonly providers: readonly ProviderSchemas[];
   readonly schemasOf: (provider: Provider) => ProviderSchemas | undefined;
+  /** The selected version of each provider, by its full source address. */
+  readonly providerVersions?: ReadonlyMap<string, string>;
 }
 
 /** The names of the resource types, data sources and actions of the plan's providers. */

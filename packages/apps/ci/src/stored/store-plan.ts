@@ -115,6 +115,6 @@ function storableDiagnostics(findings: readonly Diagnostic[], mask: (text: strin
     ...(address !== undefined && { address: mask(address) }),
     ...(subject && { subject }),
     ...(inputs && { inputs }),
-    ...(extra?.kind === "policy" && { extra: { kind: "policy", policy: extra.policy } }),
+    ...(extra?.kind === "policy" && { extra }),
   }));
 }

@@ -22,7 +22,7 @@ import { flag } from "@landform/system";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
 import { laterRounds, repeatedCreatesRisk } from "../operations/approval.js";
-import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
+import { loadPolicies, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
 import { openApplyView } from "../views/with-status.js";
@@ -125,7 +125,7 @@ export const plan = rootsCommand({
     const targets = await planTargets(job, flags);
     if (targets === undefined) return 1;
     const { saver, oneFile } = targets;
-    const policies = await loadPolicies(context, flags.policy);
+    const policies = await loadPolicies(context, policyPathsOf(flags));
     const isOnlyShown = !saver.isWanted && oneFile === undefined;
     const result = policies && (await planSelected({ ...job, run: { ...run, isOnlyShown } }, { policies, saver }));
     if (result === undefined) return 1;
@@ -169,7 +169,7 @@ function applyCommand(name: "apply" | "destroy"): Command {
       const modeFlag = ["destroy", "refresh-only"].find((each) => job.given.has(each));
       if (name === "destroy" && modeFlag !== undefined)
         return reportError(context, "Invalid argument", `-${modeFlag} is an option of plan and apply. Remove it.`);
-      const policies = await loadPolicies(context, flags.policy);
+      const policies = await loadPolicies(context, policyPathsOf(flags));
       if (policies === undefined) return 1;
       if (name === "destroy" && flags["out-dir"])
         return reportError(context, "Invalid argument", "A saved plan already says what to do. Apply it with apply.");

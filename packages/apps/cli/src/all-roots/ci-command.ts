@@ -26,6 +26,7 @@ import { declaredFlagNames, requestHelp } from "../arguments/request-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
+import { policyFlag, policyPathsOf } from "../operations/load-policies.js";
 import { report, reportError } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 import { listeners, showRootsTimings } from "./root-listeners.js";
@@ -48,7 +49,7 @@ const ciFlags = {
 };
 
 /** Only some of the commands accept these. */
-const optionalFlags = { pull: flag.string(), branch: flag.string(), policy: flag.list() };
+const optionalFlags = { pull: flag.string(), branch: flag.string(), ...policyFlag };
 
 /** The other declared options would make an apply differ from what a pull request has shown. */
 const isCiOption = ({ step }: OptionDeclaration): boolean => step === "both";
@@ -140,7 +141,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           env,
           name: flags.name,
           branch: flags.branch || undefined,
-          policies: flags.policy,
+          policies: policyPathsOf(flags),
           run,
           openRoots: async (own, downloads) => {
             const here = await rootsOptionsHere({ ...context, env: own }, variables.options, units, backendConfig);
@@ -176,7 +177,7 @@ const withoutEffect =
 /** What `TF_CLI_ARGS_init` and the variable of `command` set for a whole pipeline, or why that cannot be honoured. */
 function presetFlags(command: "plan" | "apply", { env }: CommandContext): readonly OrderedFlag[] | string {
   const declared = declaredFlags(command);
-  const honoured = { init: ["backend-config"], [command]: ["policy", "var", "var-file", ...Object.keys(declared)] };
+  const honoured = { init: ["backend-config"], [command]: ["policy", "policies", "var", "var-file", ...Object.keys(declared)] };
   const flags: OrderedFlag[] = [];
   for (const [name, names] of Object.entries(honoured)) {
     const added = environmentArguments([name], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));

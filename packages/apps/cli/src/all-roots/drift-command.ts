@@ -1,6 +1,6 @@
 import { selectRoots } from "@landform/multi-root";
 import { driftFlags, driftOptions, driftSummary, forDrift } from "../arguments/drift-flags.js";
-import { policyFlag, policyOption } from "../operations/load-policies.js";
+import { policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { rootsCommand } from "./roots-command.js";
 
 const command = rootsCommand({
@@ -18,7 +18,8 @@ const command = rootsCommand({
     ]);
     const run = { ...given, options: { ...given.options, targets: [...(given.options?.targets ?? []), ...args] } };
     const selected = await selectRoots(set, selection, run);
-    const { policy: policies, "allow-wider": allowWider, "not-secret": notSecret } = flags;
+    const policies = policyPathsOf(flags);
+    const { "allow-wider": allowWider, "not-secret": notSecret } = flags;
     const kept =
       selected && (await keepRootsDrift(set, selected, run, { env: context.env, policies, allowWider, notSecret }));
     return kept === undefined ? 1 : concludeDrift(context, kept, flags);

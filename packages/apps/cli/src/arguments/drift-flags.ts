@@ -32,7 +32,7 @@ export const driftOptions: readonly OptionHelp[] = [
 const ownTexts: Readonly<Record<string, string>> = {
   "-target": "Keep only the changes of this module, resource or instance. * stands for any text. Can be repeated.",
   "-exclude": "Do not keep the changes of this module, resource or instance. Can be repeated.",
-  "-policy": "Leave out the edits that one of these TypeScript policies denies. Can be repeated.",
+  "-policy": "Leave out the edits that one of these policies denies. Can be repeated.",
   "-state": "Read this state file instead of the configured one (local state only).",
 };
 

@@ -29,7 +29,7 @@ import type { Command, CommandContext } from "../command.js";
 import { followingSavedSecrets } from "../follow-secrets.js";
 import { watchInterrupts } from "../interrupts.js";
 import { approvalPrompt } from "../operations/approval.js";
-import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
+import { loadPolicies, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { type RunJob, runJob, runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
@@ -146,7 +146,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
       view: { format: isRefresh ? "none" : parsed.flags.summary ? "summary" : "full" },
       onRename: isRefresh ? "warn" : "refuse",
       live,
-      policyPaths: parsed.flags.policy,
+      policyPaths: policyPathsOf(parsed.flags),
       async conclude(result) {
         if (result.kind === "applied" && !interrupts.forced.aborted) {
           await showResult(context, command, result, live);

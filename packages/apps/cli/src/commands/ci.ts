@@ -24,7 +24,7 @@ export const ciPlan = ciCommand({
     policyOption,
   ],
   flags: { html: flag.string() },
-  takes: ["pull", "policy"],
+  takes: ["pull", "policy", "policies"],
   runs: "plan",
   async run(request, { html }) {
     const savePage = html === "" ? undefined : (page: string) => writePage(html, page);
@@ -49,7 +49,7 @@ export const ciApply = ciCommand({
     policyOption,
   ],
   flags: { approve: flag.list(), root: flag.list() },
-  takes: ["pull", "branch", "policy"],
+  takes: ["pull", "branch", "policy", "policies"],
   runs: "apply",
   async run(request, { approve, root }, view) {
     const isApplied = await applyMerged({
@@ -78,7 +78,7 @@ export const ciReplan = ciCommand({
     policyOption,
   ],
   flags: { pipelines: flag.bool() },
-  takes: ["branch", "policy"],
+  takes: ["branch", "policy", "policies"],
   runs: "plan",
   run: async (request, { pipelines }) => ((await replanPulls({ ...request, startsPipelines: pipelines })) ? 0 : 1),
 });
@@ -102,7 +102,7 @@ export const ciDrift = ciCommand({
     { ...policyOption, text: "As in ci plan, for the plan of that pull request." },
   ],
   flags: { "detailed-exitcode": flag.bool(), "pull-request": flag.bool() },
-  takes: ["branch", "policy"],
+  takes: ["branch", "policy", "policies"],
   runs: "plan",
   async run(request, flags) {
     const result = await reportDrift({ ...request, opensPullRequest: flags["pull-request"] });

@@ -7,7 +7,7 @@ import { planArguments } from "../arguments/plan-arguments.js";
 import { runFlags, runHelp } from "../arguments/run-flags.js";
 import type { Command } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { policyFlag, policyOption } from "../operations/load-policies.js";
+import { policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { watchOptions } from "../operations/watch-plan.js";
 import { report } from "../views/report.js";
 import { concludeDrift } from "../views/show-drift.js";
@@ -43,7 +43,7 @@ export const drift: Command = {
     if (report(context, args.diagnostics, { sources: args.sources })) return 1;
     const interrupts = watchInterrupts({ ...context, terminal: { ...context.terminal, out: () => {} } });
     try {
-      const options = await watchOptions({ context, args, policyPaths: parsed.flags.policy }, interrupts.graceful);
+      const options = await watchOptions({ context, args, policyPaths: policyPathsOf(parsed.flags) }, interrupts.graceful);
       const watch = new PlanWatch({
         ...options,
         options: withoutTargeting(options.options ?? {}),

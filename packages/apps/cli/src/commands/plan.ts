@@ -7,7 +7,7 @@ import { planArguments } from "../arguments/plan-arguments.js";
 import { runFlags, runHelp } from "../arguments/run-flags.js";
 import type { Command } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { policyFlag, policyOption } from "../operations/load-policies.js";
+import { policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { runWithNewPlan } from "../operations/run-command.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { showsText } from "../views/output-mode.js";
@@ -76,10 +76,11 @@ export const plan: Command = withDifferences({
     const args = await planArguments(parsed, ordered, context);
     if (args.misuse.length > 0) return usageDiagnostic(context, plan.usage, ...args.misuse);
     if (report(context, args.diagnostics, { sources: args.sources })) return 1;
-    const { out, summary, explain, policy, watch } = parsed.flags;
+    const { out, summary, explain, watch } = parsed.flags;
+    const policyPaths = policyPathsOf(parsed.flags);
     if (watch) {
       const { watchPlan } = await import("../operations/watch-plan.js");
-      return watchPlan({ context, args, policyPaths: policy, explains: explain });
+      return watchPlan({ context, args, policyPaths, explains: explain });
     }
     const interrupts = watchInterrupts(context);
     try {
@@ -91,7 +92,7 @@ export const plan: Command = withDifferences({
         planPath: out,
         generateConfigPath: parsed.flags["generate-config-out"],
         view: { format: summary ? "summary" : "full", explains: explain },
-        policyPaths: policy,
+        policyPaths,
         noConfiguration,
         mayRunRemotely: true,
         conclude(run) {

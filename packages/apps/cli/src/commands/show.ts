@@ -42,7 +42,7 @@ import {
 } from "@landform/system";
 import type { Command, CommandContext } from "../command.js";
 import { followingSavedSecrets, followingSecrets } from "../follow-secrets.js";
-import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
+import { loadPolicies, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { projectOptions } from "../project-options.js";
 import { openForState, openToRead } from "../read-state.js";
 import { loadProject } from "../session.js";
@@ -99,7 +99,7 @@ export const show: Command = {
 /** Undefined, after an error, if more than one format is chosen. */
 function chosenView(context: CommandContext, values: FlagValues<typeof flags>): View | undefined {
   const chosen = formats.filter((format) => values[format]);
-  if (chosen.length <= 1) return { format: chosen[0] ?? "text", policyPaths: values.policy };
+  if (chosen.length <= 1) return { format: chosen[0] ?? "text", policyPaths: policyPathsOf(values) };
   const names = chosen.map((format) => `-${format}`).join(" and ");
   wrongUsage(context, "Conflicting output formats", `The options ${names} each select a format. Use only one of them.`);
   return undefined;

@@ -185,7 +185,7 @@ function needsOf(
 
 function appliesSavedPlan(args: readonly string[]): boolean {
   const last = args.at(-1) ?? "-";
-  const isValue = /^--?(?:var-file|state|state-out|backup|policy)$/.test(args.at(-2) ?? "");
+  const isValue = /^--?(?:var-file|state|state-out|backup|policy|policies)$/.test(args.at(-2) ?? "");
   return !last.startsWith("-") && !isValue && statSync(last, { throwIfNoEntry: false })?.isFile() === true;
 }
 

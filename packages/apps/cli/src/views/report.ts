@@ -31,7 +31,8 @@ const noSources: SourceLookup = { source: () => undefined };
 export function report(context: ViewContext, diagnostics: readonly Diagnostic[], options: ReportOptions = {}): boolean {
   const { terminal, jsonLog, compactWarnings, consolidated, deprecations, dialect, spacedDiagnostics } = context;
   const failed = hasErrors(diagnostics);
-  for (const { summary } of diagnostics.filter(isInformation)) showInformation(context, summary);
+  for (const { summary, detail } of diagnostics.filter(isInformation))
+    showInformation(context, detail === "" ? summary : `${summary}:\n${detail}`);
   const sorted = sortDiagnostics(diagnostics.filter((each) => !isInformation(each)));
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
   const lost = lostObjectsOf(sorted);
@@ -78,7 +79,7 @@ export function reportError(context: ViewContext, summary: string, detail = ""):
 }
 
 function isInformation({ extra }: Diagnostic): boolean {
-  return extra?.kind === "information";
+  return extra?.kind === "information" || (extra?.kind === "policy" && extra.isInformation === true);
 }
 
 function showInformation(context: ViewContext, message: string): void {

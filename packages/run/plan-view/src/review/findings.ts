@@ -7,6 +7,11 @@ export function findingsOf({ findings }: ReviewedPlan): readonly Finding[] {
   return findings.map(findingOf).sort((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
 }
 
+/** A policy's finding about many objects has each on an indented line. */
+function hasList({ extra, detail }: Diagnostic): boolean {
+  return extra?.kind === "policy" && /^\w+_policy\./.test(extra.policy) && detail.includes("\n  ");
+}
+
 function findingOf(diagnostic: Diagnostic): Finding {
   const { severity, summary, detail, address = "", subject, inputs } = diagnostic;
   // The summary of a backend or a provider can have several paragraphs.
@@ -15,7 +20,7 @@ function findingOf(diagnostic: Diagnostic): Finding {
     severity,
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
-    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects") && { keepsLines: true }),
+    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects" || hasList(diagnostic)) && { keepsLines: true }),
     ...(inputs && { inputs: [inputLines(inputs).map(escapeLine).join("\n")] }),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,

@@ -41,17 +41,8 @@ export async function checkDuringApply(plan: Plan): Promise<WithDiagnostics<Appl
     diags.addAll(diagnostics);
     if (value !== undefined) checks.push(value);
   }
-  return { value: checks.length > 1 ? combined(checks) : checks[0], diagnostics: diags.items };
-}
-
-function combined(checks: readonly ApplyCheck[]): ApplyCheck {
-  return {
-    before: async (step, value) => (await Promise.all(checks.map((check) => check.before(step, value)))).flat(),
-    applied(address, value) {
-      for (const check of checks) check.applied(address, value);
-    },
-    finish: async () => (await Promise.all(checks.map((check) => check.finish()))).flat(),
-  };
+  const value = checks.length > 1 ? (await import("@landform/policy/check")).combinedChecks(checks) : checks[0];
+  return { value, diagnostics: diags.items };
 }
 
 function checksOf(plan: Plan): readonly PlanCheck[] {

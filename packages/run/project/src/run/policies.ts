@@ -1,30 +1,36 @@
 import process from "node:process";
+import { formatProvider } from "@landform/addrs";
 import { Limiter } from "@landform/dag";
 import { hasErrors, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { languageOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
-import type { LoadedPolicies, PlanToCheck } from "@landform/policy/check";
+import type { LoadedPolicies, PlanToCheck, PolicyTexts } from "@landform/policy/check";
+import type { HclPolicies } from "@landform/policy/hcl-check";
 import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import type { Loader } from "@landform/typescript-loader";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
 import type { PlanReviewer, PlanToReview } from "./review-plan.js";
 
-/** A policy, or the path of a file or directory with policies. */
-export type PolicySource = Policy | string;
+/** A policy, the path of a file or directory with policies, or the texts of `.policy.hcl` files. */
+export type PolicySource = Policy | PolicyTexts | string;
 
 export interface Policies {
   /** `runPlan` calls these before any reviewer that asks a person. Empty without policies. */
   readonly reviewers: readonly PlanReviewer[];
+  /** Those in `.policy.hcl` files: one set for each source that has any. */
+  readonly hcl: readonly HclPolicies[];
+  /** The names of the others: TypeScript policies and scanners. */
+  readonly programs: readonly string[];
   /** Adds the policies' own files, which their failures point into. */
   withSources(lookup?: SourceLookup): SourceLookup;
 }
 
 const noSources: SourceLookup = { source: () => undefined };
 
-export const noPolicies: Policies = { reviewers: [], withSources: (lookup = noSources) => lookup };
+export const noPolicies: Policies = { reviewers: [], hcl: [], programs: [], withSources: (lookup = noSources) => lookup };
 
 /**
  * Load policies. If that fails, the result's reviewer denies every plan with the same errors. `onRead` gets the paths that
@@ -38,10 +44,16 @@ export async function openPolicies(
   if (sources.length === 0) return { value: noPolicies, diagnostics: [] };
   const { PlanCheck } = await import("@landform/policy/check");
   const first = await load(sources, env, onRead);
-  const { diagnostics } = first;
-  const { runtime } = first.value;
+  const { runtime, hclSources } = first.value;
+  const hcl =
+    hclSources.length === 0
+      ? undefined
+      : await (await import("@landform/policy/hcl-check")).loadHclPolicies(hclSources, env);
+  const { sets = [], files: hclFiles = [] } = hcl?.value ?? {};
+  const diagnostics = [...first.diagnostics, ...(hcl?.diagnostics ?? [])];
+  const programs = first.value.policies.map(({ name }) => name);
   const { limiter } = runtime;
-  const hasFiles = sources.some((source) => typeof source === "string");
+  const hasFiles = programs.length > 0 && sources.some((source) => typeof source === "string");
   const runtimes = [runtime];
   let isUsed = false;
   const reviewer: PlanReviewer = async (subject) => {
@@ -54,7 +66,7 @@ export async function openPolicies(
     // All loads share the policies that are objects, and so take turns.
     const own = { ...loaded, runtime: { ...loaded.runtime, limiter } };
     runtimes.push(own.runtime);
-    const check = new PlanCheck(own, await planToCheck(subject));
+    const check = new PlanCheck(own, await planToCheck(subject), sets);
     const findings = await check.run();
     if (!hasErrors(findings)) recordPassedCheck(subject.plan, check);
     return findings;
@@ -66,9 +78,10 @@ export async function openPolicies(
         .map(({ loader }) => loader.files.sources)
         .filter((files) => files.has(file))
         .map((files) => sourceLookup(files).source(file))[0];
-    return { ...lookup, source: (file) => lookup.source(file) ?? own(file) };
+    const texts = sourceLookup(new Map(hclFiles.map(({ filename, text }) => [filename, text])));
+    return { ...lookup, source: (file) => lookup.source(file) ?? own(file) ?? texts.source(file) };
   };
-  return { value: { reviewers: [reviewer], withSources }, diagnostics };
+  return { value: { reviewers: [reviewer], hcl: sets, programs, withSources }, diagnostics };
 }
 
 async function load(
@@ -109,5 +122,8 @@ async function planToCheck({ project, plan }: PlanToReview): Promise<PlanToCheck
     pureOnly: true,
   });
   const schemasOf: PlanToCheck["schemasOf"] = (provider) => schemas.get(provider);
-  return { plan, root, directory, workspace, dialect, functions, providers: schemas.all, schemasOf };
+  const providerVersions = new Map(
+    Array.from(project.lockFile.values(), ({ provider, version }) => [formatProvider(provider), version]),
+  );
+  return { plan, root, directory, workspace, dialect, functions, providers: schemas.all, schemasOf, providerVersions };
 }

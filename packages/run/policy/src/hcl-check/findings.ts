@@ -1,0 +1,136 @@
+// Turns verdicts into diagnostics: one for each rule, however many objects break it.
+import path from "node:path";
+import { type Diagnostic, quoted, type SourceRange } from "@landform/diagnostics";
+import { createJudge, type ResourceSubject, type Subject, type Verdict } from "../hcl/index.js";
+import type { HclPolicies } from "./load-sets.js";
+
+export type RangeOf = (address: string) => SourceRange | undefined;
+
+/** A finding lists no more objects than this. */
+const mostListed = 100;
+
+export function verdictsOf(
+  sets: readonly HclPolicies[],
+  subjects: readonly Subject[],
+  resources: readonly ResourceSubject[] | undefined,
+): readonly Verdict[] {
+  return subjects.length === 0 ? [] : sets.flatMap(({ set }) => subjects.flatMap(createJudge(set, resources)));
+}
+
+interface JudgeOptions {
+  readonly rangeOf?: RangeOf;
+  readonly countsUnknown?: boolean;
+}
+
+/** The findings about subjects that no apply follows. `resources` is undefined if they are not known yet. */
+export function judgeSubjects(
+  sets: readonly HclPolicies[],
+  subjects: readonly Subject[],
+  resources: readonly ResourceSubject[] | undefined,
+  { rangeOf = () => undefined, countsUnknown = true }: JudgeOptions = {},
+): readonly Diagnostic[] {
+  const verdicts = verdictsOf(sets, subjects, resources);
+  return [...findingsOf(verdicts, rangeOf), ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
+}
+
+export const denies = ({ outcome, level }: Verdict): boolean =>
+  outcome === "error" || (outcome === "fail" && level !== "advisory");
+
+/** What one rule says about one subject. */
+interface Remark {
+  readonly kind: "denial" | "warning" | "failure" | "note";
+  readonly verdict: Verdict;
+  readonly text: string;
+  /** The place in the policy's file. */
+  readonly rule: SourceRange;
+}
+
+const titles = {
+  denial: "Denied by policy",
+  warning: "Warning from policy",
+  failure: "Error in policy",
+  note: "Note from policy",
+};
+
+export function findingsOf(verdicts: readonly Verdict[], rangeOf: RangeOf): readonly Diagnostic[] {
+  const groups = Map.groupBy(verdicts.flatMap(remarksOf), ({ kind, verdict, rule }) =>
+    JSON.stringify([kind, verdict.policy, rule.filename, rule.start.byte]),
+  );
+  return [...groups.values()].flatMap((remarks) => findingOf(remarks, rangeOf));
+}
+
+function remarksOf(verdict: Verdict): readonly Remark[] {
+  const { level, range, messages, infos, diagnostics } = verdict;
+  const kind = level === "advisory" ? "warning" : "denial";
+  const failures = diagnostics.filter(({ severity }) => severity === "error");
+  return [
+    ...messages.map(({ text, range: rule }): Remark => ({ kind, verdict, text, rule })),
+    ...failures.map(({ summary, detail, subject: rule = range }): Remark => {
+      return { kind: "failure", verdict, text: `${summary}: ${detail}`, rule };
+    }),
+    ...infos.map((text): Remark => ({ kind: "note", verdict, text, rule: range })),
+  ];
+}
+
+function findingOf(remarks: readonly Remark[], rangeOf: RangeOf): readonly Diagnostic[] {
+  const [first] = remarks;
+  if (first === undefined) return [];
+  const { kind, rule, verdict } = first;
+  const { policy } = verdict;
+  const summary = `${titles[kind]} ${quoted(policy)}`;
+  if (kind === "note") return [information(summary, policy, listOf(remarks, rangeOf))];
+  const { address } = verdict.subject;
+  const subject = rangeOf(address);
+  const paragraphs = [
+    // Without a place, a diagnostic does not show its address.
+    remarks.length === 1 && subject ? first.text : listOf(remarks, rangeOf),
+    `The rule is in ${path.basename(rule.filename)}, line ${rule.start.line}.${kind === "failure" ? " A policy that fails denies the plan." : ""}`,
+  ];
+  const severity = kind === "warning" ? "warning" : "error";
+  const detail = paragraphs.join("\n\n");
+  return [{ severity, summary, detail, address, ...(subject && { subject }), extra: { kind: "policy", policy } }];
+}
+
+/** Each message once, above the objects that it is about. */
+function listOf(remarks: readonly Remark[], rangeOf: RangeOf): string {
+  const lines = [...Map.groupBy(remarks.slice(0, mostListed), ({ text }) => text)].flatMap(([text, alike]) => [
+    text,
+    ...alike.map(({ verdict }) => `  ${placed(verdict.subject.address, rangeOf)}`),
+  ]);
+  const more = remarks.length - mostListed;
+  return [...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join("\n");
+}
+
+function placed(address: string, rangeOf: RangeOf): string {
+  const range = rangeOf(address);
+  return range === undefined ? address : `${address} (${range.filename}:${range.start.line})`;
+}
+
+/** One line, if any verdict is unknown. It ends with "values that are `when`". */
+export function unknownCount(verdicts: readonly Verdict[], when: string): readonly Diagnostic[] {
+  const unknown = verdicts.filter(({ outcome }) => outcome === "unknown");
+  const [first] = unknown;
+  if (first === undefined) return [];
+  const verb = unknown.length === 1 ? "depends" : "depend";
+  const summary = `Policy checks: ${unknown.length} of ${verdicts.length} ${verb} on values that are ${when}.`;
+  return [information(summary, first.policy, "")];
+}
+
+/** For verdicts that are still unknown when the apply has ended. */
+export function undecided(verdicts: readonly Verdict[], isFinal: boolean, rangeOf: RangeOf): readonly Diagnostic[] {
+  const [first] = verdicts;
+  if (first === undefined) return [];
+  const remarks = verdicts.map(
+    (verdict): Remark => ({ kind: "note", verdict, text: verdict.policy, rule: verdict.range }),
+  );
+  const advice = isFinal
+    ? "An apply does not reveal the values that these policies read. Let them check what those values set instead."
+    : 'These policies read values of objects that this apply has not changed. When those exist, check them with "landform show -policies=DIR".';
+  const detail = `${advice}\n\n${listOf(remarks, rangeOf)}`;
+  const extra = { kind: "policy", policy: first.policy } as const;
+  return [{ severity: isFinal ? "error" : "warning", summary: "Policies could not be checked", detail, extra }];
+}
+
+function information(summary: string, policy: string, detail: string): Diagnostic {
+  return { severity: "warning", summary, detail, extra: { kind: "policy", policy, isInformation: true } };
+}

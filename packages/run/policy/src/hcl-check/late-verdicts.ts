@@ -1,0 +1,176 @@
+import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { GuardedStep } from "@landform/engine";
+import type { ApplyCheck } from "../apply-check.js";
+import { withPlannedNulls } from "../final-values.js";
+import type { Subject, Verdict } from "../hcl/index.js";
+import { keyOf } from "../policy-input.js";
+import { denies, findingsOf, type RangeOf, undecided, verdictsOf } from "./findings.js";
+import type { HclPolicies } from "./load-sets.js";
+import { keyOfSubject, type PlanPicture } from "./plan-picture.js";
+
+interface CheckedPlan {
+  readonly sets: readonly HclPolicies[];
+  readonly picture: PlanPicture;
+  readonly unknown: readonly Verdict[];
+  readonly hasDeferrals: boolean;
+  readonly rangeOf: RangeOf;
+  readonly masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[];
+}
+
+/** Each change pays for judging this many other objects that wait for it, so that their number does not multiply. */
+const othersPerStep = 25;
+
+/**
+ * Makes the verdicts that were unknown in the plan. Before a change, it judges that object, its modules, and the objects
+ * whose policies search for its type. The end of the apply judges whatever is left.
+ */
+export class LateVerdicts implements ApplyCheck {
+  readonly #plan: CheckedPlan;
+  /** The latest verdicts of each subject that are unknown, by its key. */
+  readonly #open: Map<string, readonly Verdict[]>;
+  /** The keys of the subjects whose policies search for a resource type. */
+  readonly #searchers = new Map<string, Set<string>>();
+  /** The addresses of the objects that have yet to be created or updated. */
+  readonly #outstanding: Set<string>;
+  /** Reported at the end, so that many objects are one finding. */
+  readonly #held: Verdict[] = [];
+  #credit = 0;
+
+  constructor(plan: CheckedPlan) {
+    const { sets, unknown, picture } = plan;
+    this.#plan = plan;
+    this.#open = Map.groupBy(unknown, ({ subject }) => keyOfSubject(subject));
+    this.#outstanding = new Set(picture.changes.filter(({ attrs }) => attrs).map(({ address }) => address));
+    const searched = new Map(sets.flatMap(({ files }) => files).map(({ filename, text }) => [filename, typesIn(text)]));
+    for (const { subject, range } of unknown)
+      for (const type of searched.get(range.filename) ?? [])
+        this.#searchers.set(type, (this.#searchers.get(type) ?? new Set<string>()).add(keyOfSubject(subject)));
+  }
+
+  async before(step: GuardedStep, value: Value): Promise<readonly Diagnostic[]> {
+    const address = keyOf(step);
+    if (step.kind === "change") return this.#stopping(address, this.#beforeChange(address, value));
+    if (step.kind !== "provider" || !this.#open.has(address)) return [];
+    // The instances of a provider block share an address, so its verdicts stay open.
+    const verdicts = this.#judge(this.#plan.picture.providers({ address, value }));
+    this.#held.push(...verdicts.filter((verdict) => verdict.outcome !== "unknown" && !denies(verdict)));
+    return this.#stopping(address, verdicts.filter(denies));
+  }
+
+  applied(instance: AbsResourceInstance, value: Value): void {
+    const { picture } = this.#plan;
+    const address = formatAbsResourceInstance(instance);
+    const planned = picture.object(address)?.attrs;
+    if (planned === undefined || value.kind === "null") return;
+    picture.learn(address, withPlannedNulls(planned, value));
+    this.#outstanding.delete(address);
+  }
+
+  async finish(): Promise<readonly Diagnostic[]> {
+    const { rangeOf, masked, hasDeferrals } = this.#plan;
+    const keys = [...this.#open.keys()].filter((key) => !this.#outstanding.has(key));
+    const verdicts = this.#judge(this.#subjects(keys));
+    const note = "This was found only after the changes had been made. They are recorded in the state.";
+    const open = verdicts.filter(({ outcome, level }) => outcome === "unknown" && level !== "advisory");
+    const decided = [...this.#held, ...verdicts.filter(({ outcome }) => outcome !== "unknown")];
+    return masked([
+      ...findingsOf(decided, rangeOf).map((each) => noted(each, note)),
+      ...undecided(open, this.#outstanding.size === 0 && !hasDeferrals, rangeOf),
+    ]);
+  }
+
+  /** The denials that stop the change. */
+  #beforeChange(address: string, value: Value): readonly Verdict[] {
+    const { picture } = this.#plan;
+    const planned = picture.object(address);
+    picture.learn(address, value);
+    if (planned?.attrs === undefined) return [];
+    const modules = Array.from(address.matchAll(/\./g), ({ index }) => address.slice(0, index));
+    const others = this.#waitingFor(planned.type).filter((key) => key !== address);
+    const verdicts = this.#judge(this.#subjects([address, ...modules, ...others]));
+    const isOwn = ({ subject }: Verdict): boolean => subject.address === address || modules.includes(subject.address);
+    const isAhead = ({ subject }: Verdict): boolean =>
+      subject.address !== address && this.#outstanding.has(keyOfSubject(subject));
+    const denials = verdicts.filter(denies);
+    if (denials.length > 0) picture.learn(address, planned.attrs);
+    // What another object has broken by itself is no reason to stop this one.
+    const suspects = denials.filter((each) => !isOwn(each)).map(({ subject }) => keyOfSubject(subject));
+    const anyway = new Set(this.#judge(this.#subjects(suspects)).filter(denies).map(identityOf));
+    const causes = denials.filter((each) => !anyway.has(identityOf(each)));
+    if (causes.length > 0) {
+      // A module's verdict stays open, and stops its other objects too.
+      this.#close(causes.filter((each) => each.subject.kind === "resource" && !isAhead(each)));
+      return causes;
+    }
+    picture.learn(address, value);
+    // An update that turns out to change nothing is not applied.
+    if (planned.priorAttrs && rawEquals(withoutMarksDeep(planned.priorAttrs).value, withoutMarksDeep(value).value))
+      this.#outstanding.delete(address);
+    // A denial of an object whose turn has not come stops that object.
+    const decided = verdicts.filter((each) => each.outcome !== "unknown" && !(denies(each) && isAhead(each)));
+    this.#held.push(...decided);
+    this.#close(decided);
+    return [];
+  }
+
+  /** Empty until enough changes have paid for them. */
+  #waitingFor(type: string): readonly string[] {
+    const keys = this.#searchers.get(type) ?? new Set();
+    this.#credit += othersPerStep;
+    if (keys.size > this.#credit) return [];
+    this.#credit -= keys.size;
+    for (const key of keys) if (!this.#open.has(key)) keys.delete(key);
+    return [...keys];
+  }
+
+  /** The objects and modules that have an unknown verdict, with their latest values. */
+  #subjects(keys: readonly string[]): readonly Subject[] {
+    const { picture } = this.#plan;
+    let modules: ReadonlyMap<string, Subject> | undefined;
+    return [...new Set(keys)].flatMap((key) => {
+      const subject = this.#open.get(key)?.[0]?.subject;
+      if (subject === undefined || subject.kind === "provider") return [];
+      if (subject.kind === "resource") return picture.object(key) ?? subject;
+      modules ??= new Map(picture.modules().map((each) => [each.address, each]));
+      return modules.get(key) ?? subject;
+    });
+  }
+
+  /** Only the verdicts that were unknown so far. */
+  #judge(subjects: readonly Subject[]): readonly Verdict[] {
+    if (subjects.length === 0) return [];
+    const { sets, picture } = this.#plan;
+    const open = new Set(subjects.flatMap((subject) => this.#open.get(keyOfSubject(subject)) ?? []).map(identityOf));
+    return verdictsOf(sets, subjects, picture.resources).filter((verdict) => open.has(identityOf(verdict)));
+  }
+
+  #close(verdicts: readonly Verdict[]): void {
+    for (const verdict of verdicts) {
+      const key = keyOfSubject(verdict.subject);
+      const rest = this.#open.get(key)?.filter((each) => identityOf(each) !== identityOf(verdict)) ?? [];
+      if (rest.length === 0) this.#open.delete(key);
+      else this.#open.set(key, rest);
+    }
+  }
+
+  #stopping(address: string, denials: readonly Verdict[]): readonly Diagnostic[] {
+    const { rangeOf, masked } = this.#plan;
+    const note = `This was not known when the plan was made. The apply stopped at ${address}.`;
+    return masked(findingsOf(denials, rangeOf).map((each) => noted(each, note)));
+  }
+}
+
+/** A search that this misses is only judged later. */
+function typesIn(text: string): ReadonlySet<string> {
+  return new Set(Array.from(text.matchAll(/(?<=getresources\(\s*")[\w-]+/g), ([type]) => type));
+}
+
+function identityOf({ subject, policy, range }: Verdict): string {
+  return JSON.stringify([keyOfSubject(subject), policy, range.filename, range.start.byte]);
+}
+
+function noted(finding: Diagnostic, note: string): Diagnostic {
+  return finding.severity === "error" ? { ...finding, detail: `${finding.detail}\n\n${note}` } : finding;
+}
