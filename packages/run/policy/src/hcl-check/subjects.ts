@@ -10,7 +10,7 @@ const textOrNull = (text: string | undefined): Value => (text === undefined ? nu
 
 /** As in a workspace of HCP Terraform that has no tags. */
 const hostedMeta: Meta = {
-  tfe_workspace: objectValue({ tags: mapValue(new Map(), string) }),
+  tfe_workspace: objectValue({ tags: mapValue(string, {}) }),
   tfe_stack: objectValue({
     deployment_group: stringValue(""),
     deployment_name: stringValue(""),
