@@ -43,12 +43,12 @@ export class PlanCheck {
     return [...Array.from(this.#reads.pending, ({ name }) => name), ...(this.#hcl?.pending ?? [])];
   }
 
-  /** Run every policy on the plan, and return their findings. */
-  async run(): Promise<readonly Diagnostic[]> {
+  /** Run every policy on the plan, and return their findings. `earlier` has checked the previous round, if there is one. */
+  async run(earlier?: PlanCheck): Promise<readonly Diagnostic[]> {
     this.#findings = await this.#run(this.#loaded.policies, this.#input.whole);
     if (this.#sets.length > 0) {
       const { HclCheck } = await import("./hcl-check/index.js");
-      this.#hcl = new HclCheck(this.#sets, this.#subject, this.#input);
+      this.#hcl = new HclCheck(this.#sets, this.#subject, this.#input, earlier === undefined ? undefined : earlier.#hcl);
     }
     return maskFindings([...this.#findings, ...(this.#hcl?.run() ?? [])], this.#subject, this.#input);
   }

@@ -3,6 +3,7 @@ import path from "node:path";
 import { type Diagnostic, quoted, type SourceRange } from "@landform/diagnostics";
 import { createJudge, type ResourceSubject, type Subject, type Verdict } from "../hcl/index.js";
 import type { HclPolicies } from "./load-sets.js";
+import { keyOfSubject } from "./plan-picture.js";
 
 export type RangeOf = (address: string) => SourceRange | undefined;
 
@@ -35,6 +36,11 @@ export function judgeSubjects(
 
 export const denies = ({ outcome, level }: Verdict): boolean =>
   outcome === "error" || (outcome === "fail" && level !== "advisory");
+
+/** Equal for the verdicts of one policy about one subject. */
+export function identityOf({ subject, policy, range }: Verdict): string {
+  return JSON.stringify([keyOfSubject(subject), policy, range.filename, range.start.byte]);
+}
 
 /** What one rule says about one subject. */
 interface Remark {
@@ -118,9 +124,10 @@ export function unknownCount(verdicts: readonly Verdict[], when: string): readon
 
 /** For verdicts that are still unknown when the apply has ended. */
 export function undecided(verdicts: readonly Verdict[], isFinal: boolean, rangeOf: RangeOf): readonly Diagnostic[] {
-  const [first] = verdicts;
+  const binding = verdicts.filter(({ level }) => level !== "advisory");
+  const [first] = binding;
   if (first === undefined) return [];
-  const remarks = verdicts.map(
+  const remarks = binding.map(
     (verdict): Remark => ({ kind: "note", verdict, text: verdict.policy, rule: verdict.range }),
   );
   const advice = isFinal

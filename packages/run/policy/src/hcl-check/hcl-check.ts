@@ -3,7 +3,7 @@ import type { ApplyCheck } from "../apply-check.js";
 import type { Verdict } from "../hcl/index.js";
 import type { PlanToCheck } from "../plan-to-check.js";
 import type { PolicyInput } from "../policy-input.js";
-import { findingsOf, type RangeOf, unknownCount, verdictsOf } from "./findings.js";
+import { findingsOf, identityOf, type RangeOf, unknownCount, verdictsOf } from "./findings.js";
 import { LateVerdicts } from "./late-verdicts.js";
 import type { HclPolicies } from "./load-sets.js";
 import { PlanPicture } from "./plan-picture.js";
@@ -14,9 +14,13 @@ export class HclCheck {
   readonly #sets: readonly HclPolicies[];
   readonly #subject: PlanToCheck;
   readonly #input: PolicyInput;
+  readonly #carried: readonly Verdict[];
   #unknown: readonly Verdict[] = [];
+  #late: LateVerdicts | undefined;
 
-  constructor(sets: readonly HclPolicies[], subject: PlanToCheck, input: PolicyInput) {
+  /** `earlier` has checked the previous round of the same apply. */
+  constructor(sets: readonly HclPolicies[], subject: PlanToCheck, input: PolicyInput, earlier?: HclCheck) {
+    this.#carried = earlier === undefined ? [] : (earlier.#late?.leftOver ?? earlier.#carried);
     this.#sets = sets;
     this.#subject = subject;
     this.#input = input;
@@ -41,7 +45,7 @@ export class HclCheck {
       ...(kinds.has("module") ? picture.modules() : []),
       ...picture.changes,
     ];
-    const verdicts = verdictsOf(this.#sets, subjects, picture.resources);
+    const verdicts = [...verdictsOf(this.#sets, subjects, picture.resources), ...this.#judgeCarried(picture)];
     this.#unknown = verdicts.filter(({ outcome }) => outcome === "unknown");
     const when = "known only during the apply, and will be made then";
     return [...findingsOf(verdicts, this.#rangeOf), ...unknownCount(verdicts, when)];
@@ -50,7 +54,7 @@ export class HclCheck {
   /** The guard for an apply, if any verdict is unknown. */
   startApply(subject: PlanToCheck, masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[]): ApplyCheck | undefined {
     if (this.#unknown.length === 0) return undefined;
-    return new LateVerdicts({
+    this.#late = new LateVerdicts({
       sets: this.#sets,
       picture: new PlanPicture(subject, this.#input),
       unknown: this.#unknown,
@@ -58,6 +62,17 @@ export class HclCheck {
       rangeOf: this.#rangeOf,
       masked,
     });
+    return this.#late;
+  }
+
+  /** The objects that an earlier round has changed without a verdict, unless this one changes them again. */
+  #judgeCarried(picture: PlanPicture): readonly Verdict[] {
+    const open = new Set(this.#carried.map(identityOf));
+    const subjects = [...new Set(this.#carried.map(({ subject }) => subject))]
+      .filter((subject) => subject.kind === "resource")
+      .filter((subject) => subject.operation === "delete" || picture.object(subject.address)?.operation === "no-op")
+      .map((subject) => picture.latest(subject));
+    return verdictsOf(this.#sets, subjects, picture.resources).filter((verdict) => open.has(identityOf(verdict)));
   }
 
   get #policies() {

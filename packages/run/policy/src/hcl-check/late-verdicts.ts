@@ -6,7 +6,7 @@ import type { ApplyCheck } from "../apply-check.js";
 import { withPlannedNulls } from "../final-values.js";
 import type { Subject, Verdict } from "../hcl/index.js";
 import { keyOf } from "../policy-input.js";
-import { denies, findingsOf, type RangeOf, undecided, verdictsOf } from "./findings.js";
+import { denies, findingsOf, identityOf, type RangeOf, undecided, unknownCount, verdictsOf } from "./findings.js";
 import type { HclPolicies } from "./load-sets.js";
 import { keyOfSubject, type PlanPicture } from "./plan-picture.js";
 
@@ -37,6 +37,8 @@ export class LateVerdicts implements ApplyCheck {
   /** Reported at the end, so that many objects are one finding. */
   readonly #held: Verdict[] = [];
   #credit = 0;
+  /** After `finish`: the verdicts that wait for deferred changes. */
+  leftOver: readonly Verdict[] = [];
 
   constructor(plan: CheckedPlan) {
     const { sets, unknown, picture } = plan;
@@ -73,11 +75,15 @@ export class LateVerdicts implements ApplyCheck {
     const keys = [...this.#open.keys()].filter((key) => !this.#outstanding.has(key));
     const verdicts = this.#judge(this.#subjects(keys));
     const note = "This was found only after the changes had been made. They are recorded in the state.";
-    const open = verdicts.filter(({ outcome, level }) => outcome === "unknown" && level !== "advisory");
+    const open = verdicts.filter(({ outcome }) => outcome === "unknown");
+    const isComplete = this.#outstanding.size === 0;
+    this.leftOver = isComplete && hasDeferrals ? open : [];
     const decided = [...this.#held, ...verdicts.filter(({ outcome }) => outcome !== "unknown")];
     return masked([
       ...findingsOf(decided, rangeOf).map((each) => noted(each, note)),
-      ...undecided(open, this.#outstanding.size === 0 && !hasDeferrals, rangeOf),
+      ...(this.leftOver.length > 0
+        ? unknownCount([...decided, ...open], "known only after the deferred changes")
+        : undecided(open, isComplete, rangeOf)),
     ]);
   }
 
@@ -132,7 +138,7 @@ export class LateVerdicts implements ApplyCheck {
     return [...new Set(keys)].flatMap((key) => {
       const subject = this.#open.get(key)?.[0]?.subject;
       if (subject === undefined || subject.kind === "provider") return [];
-      if (subject.kind === "resource") return picture.object(key) ?? subject;
+      if (subject.kind === "resource") return picture.latest(subject);
       modules ??= new Map(picture.modules().map((each) => [each.address, each]));
       return modules.get(key) ?? subject;
     });
@@ -165,10 +171,6 @@ export class LateVerdicts implements ApplyCheck {
 /** A search that this misses is only judged later. */
 function typesIn(text: string): ReadonlySet<string> {
   return new Set(Array.from(text.matchAll(/(?<=getresources\(\s*")[\w-]+/g), ([type]) => type));
-}
-
-function identityOf({ subject, policy, range }: Verdict): string {
-  return JSON.stringify([keyOfSubject(subject), policy, range.filename, range.start.byte]);
 }
 
 function noted(finding: Diagnostic, note: string): Diagnostic {

@@ -67,6 +67,11 @@ export class PlanPicture {
     return this.#objects.get(address);
   }
 
+  /** The same operation, with the values that its object has here. */
+  latest(subject: ResourceSubject): ResourceSubject {
+    return { ...subject, attrs: this.#objects.get(keyOfSubject(subject))?.attrs ?? subject.attrs };
+  }
+
   /** Replace the value of an object or a data source. */
   learn(address: string, value: Value): void {
     const object = this.#objects.get(address);

@@ -149,6 +149,15 @@ describe("an apply", () => {
     });
   });
 
+  it.each([
+    ["closed", [denied], 1],
+    ["open", [], 2],
+  ])("judges an object in the round that plans its partner, which must be %s", async (wanted, found, count) => {
+    const config = pair.replace("input =", "for_each = toset([terraform_data.a.id])\ninput =");
+    const { findings, objects } = await applied(config, joined(`each.triggers_replace == "${wanted}"`));
+    expect([summaries(findings), objects.length]).toEqual([found, count]);
+  });
+
   it("does not deny an object whose partner has yet to be created", async () => {
     expect(await applied(pair, joined('each.triggers_replace == "open"'))).toEqual({ findings: [], objects: both });
   });

@@ -6,7 +6,7 @@ import { languageOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
-import type { LoadedPolicies, PlanToCheck, PolicyTexts } from "@landform/policy/check";
+import type { LoadedPolicies, PlanCheck, PlanToCheck, PolicyTexts } from "@landform/policy/check";
 import type { HclPolicies } from "@landform/policy/hcl-check";
 import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import type { Loader } from "@landform/typescript-loader";
@@ -42,7 +42,7 @@ export async function openPolicies(
   onRead?: (file: string) => void,
 ): Promise<WithDiagnostics<Policies>> {
   if (sources.length === 0) return { value: noPolicies, diagnostics: [] };
-  const { PlanCheck } = await import("@landform/policy/check");
+  const checks = await import("@landform/policy/check");
   const first = await load(sources, env, onRead);
   const { runtime, hclSources } = first.value;
   const hcl =
@@ -55,6 +55,8 @@ export async function openPolicies(
   const { limiter } = runtime;
   const hasFiles = programs.length > 0 && sources.some((source) => typeof source === "string");
   const runtimes = [runtime];
+  /** The latest check of each directory and workspace whose plan had deferred changes. */
+  const unfinished = new Map<string, PlanCheck>();
   let isUsed = false;
   const reviewer: PlanReviewer = async (subject) => {
     if (hasErrors(diagnostics)) return diagnostics;
@@ -66,8 +68,11 @@ export async function openPolicies(
     // All loads share the policies that are objects, and so take turns.
     const own = { ...loaded, runtime: { ...loaded.runtime, limiter } };
     runtimes.push(own.runtime);
-    const check = new PlanCheck(own, await planToCheck(subject), sets);
-    const findings = await check.run();
+    const check = new checks.PlanCheck(own, await planToCheck(subject), sets);
+    const key = JSON.stringify([subject.project.directory, subject.project.workspace]);
+    const findings = await check.run(unfinished.get(key));
+    if (subject.plan.deferred.length > 0) unfinished.set(key, check);
+    else unfinished.delete(key);
     if (!hasErrors(findings)) recordPassedCheck(subject.plan, check);
     return findings;
   };
