@@ -182,7 +182,9 @@ const rows: readonly Row[] = [
       const enforce = 'enforce {\n condition = attrs.input == null || attrs.input == "x"\n error_message = "No ID."\n}';
       world.outside.write({ "late.policy.hcl": `resource_policy "terraform_data" "late" {\n${enforce}\n}` });
       const policy = path.join(world.outside.directory, "late.policy.hcl");
-      expect(await apply({ ...app, policy })).toEqual(failed(/Denied by policy "resource_policy.terraform_data.late".*No ID/s));
+      expect(await apply({ ...app, policy })).toEqual(
+        failed(/Denied by policy "resource_policy.terraform_data.late".*No ID/s),
+      );
       expect(world.objects(app.root)).toEqual(["a"]);
     },
   },

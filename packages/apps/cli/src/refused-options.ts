@@ -10,6 +10,7 @@ export function refusedOption(
 ): Pick<Diagnostic, "summary" | "detail"> | undefined {
   if (isOwnName(program) || hasFeature(dialect, "policiesOption")) return undefined;
   if (takeFlags(args, ["policies"]).taken.length === 0) return undefined;
-  const detail = "Only Terraform 1.17 and later have -policies. Select such a release, or run this command as landform.";
+  const detail =
+    "Only Terraform 1.17 and later have -policies. Select such a release, or run this command as landform.";
   return { summary: "Unsupported option -policies", detail };
 }

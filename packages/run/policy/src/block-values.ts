@@ -1,5 +1,5 @@
 // A plan does not store the arguments of providers and provisioners, so they are evaluated again for policies.
-import { ModuleValues, type Names, type ResourceValue } from "@landform/analysis";
+import { ModuleValues, type Names } from "@landform/analysis";
 import { dynamicUnknown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Body } from "@landform/hcl";
@@ -8,11 +8,11 @@ import type { BlockSchema } from "@landform/schema";
 import type { PlanToCheck } from "./plan-to-check.js";
 
 /** Resources and ephemeral variables are unknown, so a policy that reads one is run again with the engine's value. */
-export function rootValues({ plan, root, dialect, workspace, functions, directory = "." }: PlanToCheck, resourceValue: ResourceValue = () => dynamicUnknown): ModuleValues {
+export function rootValues({ plan, root, dialect, workspace, functions, directory = "." }: PlanToCheck): ModuleValues {
   const surroundings = { dialect, workspace, functions, rootDirectory: directory, workingDirectory: undefined };
   const given = (name: string): Value | undefined =>
     root.module.variables.get(name)?.ephemeral ? dynamicUnknown : plan.variables.get(name);
-  return new ModuleValues(root, surroundings, given, resourceValue);
+  return new ModuleValues(root, surroundings, given, () => dynamicUnknown);
 }
 
 /** The engine reports real errors. Here they come from what is not available, such as a file that the apply writes. */

@@ -1,7 +1,14 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Limiter } from "@landform/dag";
-import { DiagnosticList, type DiagnosticSink, fileProblem, isRecord, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  DiagnosticList,
+  type DiagnosticSink,
+  fileProblem,
+  isRecord,
+  quoted,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import type { Loader } from "@landform/typescript-loader";
 import type { Definitions } from "./definitions.js";
 import { exportedPolicies } from "./exported-policies.js";
@@ -53,7 +60,10 @@ export async function loadPolicies(
     else if (isRecord(source) && Array.isArray(source.files)) hclSources.set(source, source);
     else addError(diags, "Invalid policy", `Neither a path nor a policy was given. ${policyShape}`);
   }
-  return { value: { policies: [...policies], hclSources: [...hclSources.values()], files, runtime }, diagnostics: diags.items };
+  return {
+    value: { policies: [...policies], hclSources: [...hclSources.values()], files, runtime },
+    diagnostics: diags.items,
+  };
 }
 
 async function policyFiles(source: string, diags: DiagnosticSink): Promise<readonly string[]> {
@@ -61,7 +71,11 @@ async function policyFiles(source: string, diags: DiagnosticSink): Promise<reado
     if (!(await stat(source)).isDirectory()) return [source];
     const files = await filesBelow(source);
     if (files.length === 0)
-      addError(diags, "No policies found", `The directory ${quoted(source)} has no .policy.hcl, .ts or .js file with a policy.`);
+      addError(
+        diags,
+        "No policies found",
+        `The directory ${quoted(source)} has no .policy.hcl, .ts or .js file with a policy.`,
+      );
     // Rego is an error unless a policy may pass it to a tool, because nothing else would run it.
     const [rego, others] = [files.find(isRego), files.filter((file) => !isRego(file))];
     if (rego === undefined) return others;

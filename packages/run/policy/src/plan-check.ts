@@ -48,7 +48,12 @@ export class PlanCheck {
     this.#findings = await this.#run(this.#loaded.policies, this.#input.whole);
     if (this.#sets.length > 0) {
       const { HclCheck } = await import("./hcl-check/index.js");
-      this.#hcl = new HclCheck(this.#sets, this.#subject, this.#input, earlier === undefined ? undefined : earlier.#hcl);
+      this.#hcl = new HclCheck(
+        this.#sets,
+        this.#subject,
+        this.#input,
+        earlier === undefined ? undefined : earlier.#hcl,
+      );
     }
     return maskFindings([...this.#findings, ...(this.#hcl?.run() ?? [])], this.#subject, this.#input);
   }

@@ -177,7 +177,10 @@ const withoutEffect =
 /** What `TF_CLI_ARGS_init` and the variable of `command` set for a whole pipeline, or why that cannot be honoured. */
 function presetFlags(command: "plan" | "apply", { env }: CommandContext): readonly OrderedFlag[] | string {
   const declared = declaredFlags(command);
-  const honoured = { init: ["backend-config"], [command]: ["policy", "policies", "var", "var-file", ...Object.keys(declared)] };
+  const honoured = {
+    init: ["backend-config"],
+    [command]: ["policy", "policies", "var", "var-file", ...Object.keys(declared)],
+  };
   const flags: OrderedFlag[] = [];
   for (const [name, names] of Object.entries(honoured)) {
     const added = environmentArguments([name], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));

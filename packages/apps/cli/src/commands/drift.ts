@@ -43,7 +43,10 @@ export const drift: Command = {
     if (report(context, args.diagnostics, { sources: args.sources })) return 1;
     const interrupts = watchInterrupts({ ...context, terminal: { ...context.terminal, out: () => {} } });
     try {
-      const options = await watchOptions({ context, args, policyPaths: policyPathsOf(parsed.flags) }, interrupts.graceful);
+      const options = await watchOptions(
+        { context, args, policyPaths: policyPathsOf(parsed.flags) },
+        interrupts.graceful,
+      );
       const watch = new PlanWatch({
         ...options,
         options: withoutTargeting(options.options ?? {}),

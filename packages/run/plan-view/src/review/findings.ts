@@ -20,7 +20,9 @@ function findingOf(diagnostic: Diagnostic): Finding {
     severity,
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
-    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects" || hasList(diagnostic)) && { keepsLines: true }),
+    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects" || hasList(diagnostic)) && {
+      keepsLines: true,
+    }),
     ...(inputs && { inputs: [inputLines(inputs).map(escapeLine).join("\n")] }),
     address: escapeLine(address),
     location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,

@@ -5,7 +5,11 @@ import { createJudge, type ResourceSubject, type Subject, type Verdict } from ".
 import type { HclPolicies } from "./load-sets.js";
 import { keyOfSubject } from "./plan-picture.js";
 
-export type RangeOf = (address: string) => SourceRange | undefined;
+export interface Places {
+  readonly rangeOf?: (address: string) => SourceRange | undefined;
+  /** Lists show absolute paths as relative to this. */
+  readonly directory?: string | undefined;
+}
 
 /** A finding lists no more objects than this. */
 const mostListed = 100;
@@ -18,8 +22,7 @@ export function verdictsOf(
   return subjects.length === 0 ? [] : sets.flatMap(({ set }) => subjects.flatMap(createJudge(set, resources)));
 }
 
-interface JudgeOptions {
-  readonly rangeOf?: RangeOf;
+interface JudgeOptions extends Places {
   readonly countsUnknown?: boolean;
 }
 
@@ -28,10 +31,10 @@ export function judgeSubjects(
   sets: readonly HclPolicies[],
   subjects: readonly Subject[],
   resources: readonly ResourceSubject[] | undefined,
-  { rangeOf = () => undefined, countsUnknown = true }: JudgeOptions = {},
+  { countsUnknown = true, ...places }: JudgeOptions = {},
 ): readonly Diagnostic[] {
   const verdicts = verdictsOf(sets, subjects, resources);
-  return [...findingsOf(verdicts, rangeOf), ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
+  return [...findingsOf(verdicts, places), ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
 }
 
 export const denies = ({ outcome, level }: Verdict): boolean =>
@@ -58,11 +61,11 @@ const titles = {
   note: "Note from policy",
 };
 
-export function findingsOf(verdicts: readonly Verdict[], rangeOf: RangeOf): readonly Diagnostic[] {
+export function findingsOf(verdicts: readonly Verdict[], places: Places): readonly Diagnostic[] {
   const groups = Map.groupBy(verdicts.flatMap(remarksOf), ({ kind, verdict, rule }) =>
     JSON.stringify([kind, verdict.policy, rule.filename, rule.start.byte]),
   );
-  return [...groups.values()].flatMap((remarks) => findingOf(remarks, rangeOf));
+  return [...groups.values()].flatMap((remarks) => findingOf(remarks, places));
 }
 
 function remarksOf(verdict: Verdict): readonly Remark[] {
@@ -78,18 +81,18 @@ function remarksOf(verdict: Verdict): readonly Remark[] {
   ];
 }
 
-function findingOf(remarks: readonly Remark[], rangeOf: RangeOf): readonly Diagnostic[] {
+function findingOf(remarks: readonly Remark[], places: Places): readonly Diagnostic[] {
   const [first] = remarks;
   if (first === undefined) return [];
   const { kind, rule, verdict } = first;
   const { policy } = verdict;
   const summary = `${titles[kind]} ${quoted(policy)}`;
-  if (kind === "note") return [information(summary, policy, listOf(remarks, rangeOf))];
+  if (kind === "note") return [information(summary, policy, listOf(remarks, places))];
   const { address } = verdict.subject;
-  const subject = rangeOf(address);
+  const subject = places.rangeOf?.(address);
   const paragraphs = [
     // Without a place, a diagnostic does not show its address.
-    remarks.length === 1 && subject ? first.text : listOf(remarks, rangeOf),
+    remarks.length === 1 && subject ? first.text : listOf(remarks, places),
     `The rule is in ${path.basename(rule.filename)}, line ${rule.start.line}.${kind === "failure" ? " A policy that fails denies the plan." : ""}`,
   ];
   const severity = kind === "warning" ? "warning" : "error";
@@ -98,18 +101,20 @@ function findingOf(remarks: readonly Remark[], rangeOf: RangeOf): readonly Diagn
 }
 
 /** Each message once, above the objects that it is about. */
-function listOf(remarks: readonly Remark[], rangeOf: RangeOf): string {
+function listOf(remarks: readonly Remark[], places: Places): string {
   const lines = [...Map.groupBy(remarks.slice(0, mostListed), ({ text }) => text)].flatMap(([text, alike]) => [
     text,
-    ...alike.map(({ verdict }) => `  ${placed(verdict.subject.address, rangeOf)}`),
+    ...alike.map(({ verdict }) => `  ${placed(verdict.subject.address, places)}`),
   ]);
   const more = remarks.length - mostListed;
   return [...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join("\n");
 }
 
-function placed(address: string, rangeOf: RangeOf): string {
-  const range = rangeOf(address);
-  return range === undefined ? address : `${address} (${range.filename}:${range.start.line})`;
+function placed(address: string, { rangeOf, directory = "." }: Places): string {
+  const range = rangeOf?.(address);
+  if (range === undefined) return address;
+  const { filename, start } = range;
+  return `${address} (${path.isAbsolute(filename) ? path.relative(directory, filename) : filename}:${start.line})`;
 }
 
 /** One line, if any verdict is unknown. It ends with "values that are `when`". */
@@ -123,7 +128,7 @@ export function unknownCount(verdicts: readonly Verdict[], when: string): readon
 }
 
 /** For verdicts that are still unknown when the apply has ended. */
-export function undecided(verdicts: readonly Verdict[], isFinal: boolean, rangeOf: RangeOf): readonly Diagnostic[] {
+export function undecided(verdicts: readonly Verdict[], isFinal: boolean, places: Places): readonly Diagnostic[] {
   const binding = verdicts.filter(({ level }) => level !== "advisory");
   const [first] = binding;
   if (first === undefined) return [];
@@ -132,8 +137,8 @@ export function undecided(verdicts: readonly Verdict[], isFinal: boolean, rangeO
   );
   const advice = isFinal
     ? "An apply does not reveal the values that these policies read. Let them check what those values set instead."
-    : 'These policies read values of objects that this apply has not changed. When those exist, check them with "landform show -policies=DIR".';
-  const detail = `${advice}\n\n${listOf(remarks, rangeOf)}`;
+    : "These policies read values of objects that this apply has not changed. Apply again with the same policies.";
+  const detail = `${advice}\n\n${listOf(remarks, places)}`;
   const extra = { kind: "policy", policy: first.policy } as const;
   return [{ severity: isFinal ? "error" : "warning", summary: "Policies could not be checked", detail, extra }];
 }

@@ -3,7 +3,7 @@ import type { ApplyCheck } from "../apply-check.js";
 import type { Verdict } from "../hcl/index.js";
 import type { PlanToCheck } from "../plan-to-check.js";
 import type { PolicyInput } from "../policy-input.js";
-import { findingsOf, identityOf, type RangeOf, unknownCount, verdictsOf } from "./findings.js";
+import { findingsOf, identityOf, type Places, unknownCount, verdictsOf } from "./findings.js";
 import { LateVerdicts } from "./late-verdicts.js";
 import type { HclPolicies } from "./load-sets.js";
 import { PlanPicture } from "./plan-picture.js";
@@ -39,39 +39,36 @@ export class HclCheck {
     const unmet = unmetRequirements(this.#sets, this.#subject);
     if (unmet.length > 0) return unmet;
     const picture = new PlanPicture(this.#subject, this.#input);
-    const kinds = new Set(this.#policies.map(({ kind }) => kind));
-    const subjects = [
-      ...(kinds.has("provider") ? picture.providers() : []),
-      ...(kinds.has("module") ? picture.modules() : []),
-      ...picture.changes,
-    ];
-    const verdicts = [...verdictsOf(this.#sets, subjects, picture.resources), ...this.#judgeCarried(picture)];
+    const providers = this.#policies.some(({ kind }) => kind === "provider") ? picture.providers() : [];
+    const own = verdictsOf(this.#sets, [...providers, ...picture.modules, ...picture.planned], picture.resources);
+    const verdicts = [...own, ...this.#judgeCarried(picture, own)];
     this.#unknown = verdicts.filter(({ outcome }) => outcome === "unknown");
     const when = "known only during the apply, and will be made then";
-    return [...findingsOf(verdicts, this.#rangeOf), ...unknownCount(verdicts, when)];
+    return [...findingsOf(verdicts, this.#places), ...unknownCount(verdicts, when)];
   }
 
   /** The guard for an apply, if any verdict is unknown. */
-  startApply(subject: PlanToCheck, masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[]): ApplyCheck | undefined {
+  startApply(
+    subject: PlanToCheck,
+    masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[],
+  ): ApplyCheck | undefined {
     if (this.#unknown.length === 0) return undefined;
     this.#late = new LateVerdicts({
       sets: this.#sets,
       picture: new PlanPicture(subject, this.#input),
       unknown: this.#unknown,
       hasDeferrals: subject.plan.deferred.length > 0,
-      rangeOf: this.#rangeOf,
+      places: this.#places,
       masked,
     });
     return this.#late;
   }
 
-  /** The objects that an earlier round has changed without a verdict, unless this one changes them again. */
-  #judgeCarried(picture: PlanPicture): readonly Verdict[] {
-    const open = new Set(this.#carried.map(identityOf));
-    const subjects = [...new Set(this.#carried.map(({ subject }) => subject))]
-      .filter((subject) => subject.kind === "resource")
-      .filter((subject) => subject.operation === "delete" || picture.object(subject.address)?.operation === "no-op")
-      .map((subject) => picture.latest(subject));
+  /** The verdicts that an earlier round has left unknown, if their policies ignore an object that no longer changes. */
+  #judgeCarried(picture: PlanPicture, made: readonly Verdict[]): readonly Verdict[] {
+    if (this.#carried.length === 0) return [];
+    const open = new Set(this.#carried.map(identityOf)).difference(new Set(made.map(identityOf)));
+    const subjects = [...new Set(this.#carried.map(({ subject }) => subject))].map((each) => picture.latest(each));
     return verdictsOf(this.#sets, subjects, picture.resources).filter((verdict) => open.has(identityOf(verdict)));
   }
 
@@ -79,9 +76,7 @@ export class HclCheck {
     return this.#sets.flatMap(({ set }) => set.policies);
   }
 
-  /** An instance of a module is declared by its call, whose address has no keys. */
-  readonly #rangeOf: RangeOf = (address) => {
-    const { ranges } = this.#input;
-    return ranges.get(ranges.has(address) ? address : address.replaceAll(/\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g, ""));
-  };
+  get #places(): Places {
+    return { rangeOf: (address) => this.#input.ranges.get(address), directory: this.#subject.directory };
+  }
 }

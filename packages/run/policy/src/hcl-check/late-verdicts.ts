@@ -6,7 +6,7 @@ import type { ApplyCheck } from "../apply-check.js";
 import { withPlannedNulls } from "../final-values.js";
 import type { Subject, Verdict } from "../hcl/index.js";
 import { keyOf } from "../policy-input.js";
-import { denies, findingsOf, identityOf, type RangeOf, undecided, unknownCount, verdictsOf } from "./findings.js";
+import { denies, findingsOf, identityOf, type Places, undecided, unknownCount, verdictsOf } from "./findings.js";
 import type { HclPolicies } from "./load-sets.js";
 import { keyOfSubject, type PlanPicture } from "./plan-picture.js";
 
@@ -15,7 +15,7 @@ interface CheckedPlan {
   readonly picture: PlanPicture;
   readonly unknown: readonly Verdict[];
   readonly hasDeferrals: boolean;
-  readonly rangeOf: RangeOf;
+  readonly places: Places;
   readonly masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[];
 }
 
@@ -23,7 +23,7 @@ interface CheckedPlan {
 const othersPerStep = 25;
 
 /**
- * Makes the verdicts that were unknown in the plan. Before a change, it judges that object, its modules, and the objects
+ * Makes the verdicts that were unknown in the plan. Before a change, it judges that object and the objects
  * whose policies search for its type. The end of the apply judges whatever is left.
  */
 export class LateVerdicts implements ApplyCheck {
@@ -44,7 +44,9 @@ export class LateVerdicts implements ApplyCheck {
     const { sets, unknown, picture } = plan;
     this.#plan = plan;
     this.#open = Map.groupBy(unknown, ({ subject }) => keyOfSubject(subject));
-    this.#outstanding = new Set(picture.changes.filter(({ attrs }) => attrs).map(({ address }) => address));
+    this.#outstanding = new Set(
+      picture.planned.flatMap(({ operation, address }) => (["create", "update"].includes(operation) ? address : [])),
+    );
     const searched = new Map(sets.flatMap(({ files }) => files).map(({ filename, text }) => [filename, typesIn(text)]));
     for (const { subject, range } of unknown)
       for (const type of searched.get(range.filename) ?? [])
@@ -71,7 +73,7 @@ export class LateVerdicts implements ApplyCheck {
   }
 
   async finish(): Promise<readonly Diagnostic[]> {
-    const { rangeOf, masked, hasDeferrals } = this.#plan;
+    const { places, masked, hasDeferrals } = this.#plan;
     const keys = [...this.#open.keys()].filter((key) => !this.#outstanding.has(key));
     const verdicts = this.#judge(this.#subjects(keys));
     const note = "This was found only after the changes had been made. They are recorded in the state.";
@@ -80,10 +82,10 @@ export class LateVerdicts implements ApplyCheck {
     this.leftOver = isComplete && hasDeferrals ? open : [];
     const decided = [...this.#held, ...verdicts.filter(({ outcome }) => outcome !== "unknown")];
     return masked([
-      ...findingsOf(decided, rangeOf).map((each) => noted(each, note)),
+      ...findingsOf(decided, places).map((each) => noted(each, note)),
       ...(this.leftOver.length > 0
         ? unknownCount([...decided, ...open], "known only after the deferred changes")
-        : undecided(open, isComplete, rangeOf)),
+        : undecided(open, isComplete, places)),
     ]);
   }
 
@@ -93,21 +95,18 @@ export class LateVerdicts implements ApplyCheck {
     const planned = picture.object(address);
     picture.learn(address, value);
     if (planned?.attrs === undefined) return [];
-    const modules = Array.from(address.matchAll(/\./g), ({ index }) => address.slice(0, index));
     const others = this.#waitingFor(planned.type).filter((key) => key !== address);
-    const verdicts = this.#judge(this.#subjects([address, ...modules, ...others]));
-    const isOwn = ({ subject }: Verdict): boolean => subject.address === address || modules.includes(subject.address);
+    const verdicts = this.#judge(this.#subjects([address, ...others]));
     const isAhead = ({ subject }: Verdict): boolean =>
       subject.address !== address && this.#outstanding.has(keyOfSubject(subject));
     const denials = verdicts.filter(denies);
     if (denials.length > 0) picture.learn(address, planned.attrs);
     // What another object has broken by itself is no reason to stop this one.
-    const suspects = denials.filter((each) => !isOwn(each)).map(({ subject }) => keyOfSubject(subject));
+    const suspects = denials.map(({ subject }) => keyOfSubject(subject)).filter((key) => key !== address);
     const anyway = new Set(this.#judge(this.#subjects(suspects)).filter(denies).map(identityOf));
     const causes = denials.filter((each) => !anyway.has(identityOf(each)));
     if (causes.length > 0) {
-      // A module's verdict stays open, and stops its other objects too.
-      this.#close(causes.filter((each) => each.subject.kind === "resource" && !isAhead(each)));
+      this.#close(causes.filter((each) => !isAhead(each)));
       return causes;
     }
     picture.learn(address, value);
@@ -131,16 +130,11 @@ export class LateVerdicts implements ApplyCheck {
     return [...keys];
   }
 
-  /** The objects and modules that have an unknown verdict, with their latest values. */
+  /** Those that have an unknown verdict, with their latest values. A provider is judged when it is configured. */
   #subjects(keys: readonly string[]): readonly Subject[] {
-    const { picture } = this.#plan;
-    let modules: ReadonlyMap<string, Subject> | undefined;
-    return [...new Set(keys)].flatMap((key) => {
+    return keys.flatMap((key) => {
       const subject = this.#open.get(key)?.[0]?.subject;
-      if (subject === undefined || subject.kind === "provider") return [];
-      if (subject.kind === "resource") return picture.latest(subject);
-      modules ??= new Map(picture.modules().map((each) => [each.address, each]));
-      return modules.get(key) ?? subject;
+      return subject === undefined || subject.kind === "provider" ? [] : this.#plan.picture.latest(subject);
     });
   }
 
@@ -162,9 +156,9 @@ export class LateVerdicts implements ApplyCheck {
   }
 
   #stopping(address: string, denials: readonly Verdict[]): readonly Diagnostic[] {
-    const { rangeOf, masked } = this.#plan;
+    const { places, masked } = this.#plan;
     const note = `This was not known when the plan was made. The apply stopped at ${address}.`;
-    return masked(findingsOf(denials, rangeOf).map((each) => noted(each, note)));
+    return masked(findingsOf(denials, places).map((each) => noted(each, note)));
   }
 }
 

@@ -1,14 +1,11 @@
-import { formatAbsResourceInstance, formatModuleInstance, parseProviderSource } from "@landform/addrs";
-import { collectInstances, instanceKeyFor, type ModuleValues, type ResourceValue } from "@landform/analysis";
-import { dynamicUnknown, objectValue, transformValue, type Value, withMark } from "@landform/cty";
+import { formatAbsResourceInstance, parseProviderSource } from "@landform/addrs";
+import { dynamicUnknown, transformValue, type Value, withMark } from "@landform/cty";
 import type { Action, ResourceInstanceChange } from "@landform/plan";
 import { markSensitive } from "@landform/schema";
 import { decodeObject, isObjectError } from "@landform/state";
 import { schemaOf } from "../add-changes.js";
-import { rootValues } from "../block-values.js";
 import type { ModuleSubject, ProviderSubject, ResourceSubject, Subject } from "../hcl/index.js";
 import type { PlanToCheck } from "../plan-to-check.js";
-import { plannedReads } from "../planned-reads.js";
 import type { PolicyInput } from "../policy-input.js";
 import { moduleMeta, providerMeta, resourceSubject } from "./subjects.js";
 
@@ -33,21 +30,20 @@ export function keyOfSubject(subject: Subject): string {
 
 /** The objects, providers and modules of a plan as the policy language sees them. An apply replaces their values. */
 export class PlanPicture {
+  /** The objects to judge, with their planned values. */
+  readonly planned: ResourceSubject[] = [];
   readonly #plan: PlanToCheck;
   readonly #input: PolicyInput;
   /** The objects that exist after the apply, by address. */
   readonly #objects = new Map<string, ResourceSubject>();
-  readonly #deletions: ResourceSubject[] = [];
   /** They are judged in a later round, but joins must not take them for missing. */
   readonly #deferred: ResourceSubject[] = [];
-  /** The results of data sources, and the last values of objects that are deleted. */
-  readonly #others = new Map<string, Value>();
 
   constructor(subject: PlanToCheck, input: PolicyInput) {
     this.#plan = subject;
     this.#input = input;
     const { changes, deferred } = subject.plan;
-    for (const each of [...changes, ...plannedReads(subject)]) this.#addChange(each);
+    for (const each of changes) if (each.address.resource.mode === "managed") this.#addChange(each);
     for (const { change: each } of deferred)
       if (each.address.resource.mode === "managed" && each.change.after.kind !== "null")
         this.#deferred.push(this.#subjectOf(each, "no-op"));
@@ -59,26 +55,20 @@ export class PlanPicture {
     return [...this.#objects.values(), ...this.#deferred];
   }
 
-  get changes(): readonly ResourceSubject[] {
-    return [...this.#deletions, ...this.#objects.values().filter(({ operation }) => operation !== "no-op")];
-  }
-
   object(address: string): ResourceSubject | undefined {
     return this.#objects.get(address);
   }
 
   /** The same operation, with the values that its object has here. */
-  latest(subject: ResourceSubject): ResourceSubject {
+  latest(subject: Subject): Subject {
+    if (subject.kind !== "resource") return subject;
     return { ...subject, attrs: this.#objects.get(keyOfSubject(subject))?.attrs ?? subject.attrs };
   }
 
-  /** Replace the value of an object or a data source. */
   learn(address: string, value: Value): void {
     const object = this.#objects.get(address);
     const schema = this.#input.slots.get(address)?.options.schema;
-    const attrs = schema ? markSensitive(value, schema) : value;
-    if (object === undefined) this.#others.set(address, attrs);
-    else this.#objects.set(address, { ...object, attrs });
+    if (object) this.#objects.set(address, { ...object, attrs: schema ? markSensitive(value, schema) : value });
   }
 
   /** `config` replaces the planned arguments of the provider at its address. */
@@ -99,34 +89,19 @@ export class PlanPicture {
     });
   }
 
-  /** Each instance of each module call. Its variables are evaluated when a policy reads them. */
-  modules(values = rootValues(this.#plan, this.#resourceValue)): readonly ModuleSubject[] {
-    return [...values.node.children.values()].flatMap((node) =>
-      values
-        .childrenAt(node)
-        .flatMap(({ values: child }) => [moduleSubject(child), ...this.modules(child)]),
-    );
+  get modules(): readonly ModuleSubject[] {
+    return this.#input.whole.modules.map(({ address, source, version }) => {
+      return { kind: "module", address, source, meta: moduleMeta(version) };
+    });
   }
 
-  readonly #resourceValue: ResourceValue = (values, block) =>
-    collectInstances(block, values.instancesOf(block), ({ key }) => {
-      const instance = { module: values.address, resource: block.address, key: instanceKeyFor(block, key) };
-      const address = formatAbsResourceInstance(instance);
-      return this.#objects.get(address)?.attrs ?? this.#others.get(address) ?? dynamicUnknown;
-    });
-
   #addChange(each: ResourceInstanceChange): void {
-    const address = formatAbsResourceInstance(each.address);
-    const { action } = each.change;
-    if (each.address.resource.mode !== "managed") {
-      if (action !== "delete") this.learn(address, each.change.after);
-      return;
-    }
-    for (const operation of operations[action]) {
+    for (const operation of operations[each.change.action]) {
       const subject = this.#subjectOf(each, operation);
-      if (operation === "delete") this.#deletions.push(subject);
-      else if (each.deposedKey === undefined && each.change.after.kind !== "null") this.#objects.set(address, subject);
-      if (subject.priorAttrs) this.#others.set(address, subject.priorAttrs);
+      const remains = operation !== "delete" && each.deposedKey === undefined && each.change.after.kind !== "null";
+      if (remains) this.#objects.set(subject.address, subject);
+      // What stays as it is must not stop a destroy or a refresh.
+      if (operation !== "no-op" || (remains && this.#plan.plan.mode === "normal")) this.planned.push(subject);
     }
   }
 
@@ -137,7 +112,7 @@ export class PlanPicture {
       schema: schemaOf(this.#plan, each),
       operation,
       attrs: operation === "delete" ? undefined : each.change.after,
-      priorAttrs: operation === "create" ? undefined : each.change.before,
+      priorAttrs: operation === "update" || operation === "delete" ? each.change.before : undefined,
     });
   }
 
@@ -155,23 +130,10 @@ export class PlanPicture {
         if (schema === undefined || current === undefined || planned.has(formatAbsResourceInstance(address))) continue;
         const decoded = decodeObject(current, { schema });
         const attrs = isObjectError(decoded) ? dynamicUnknown : decoded.value;
-        const values = { attrs, priorAttrs: attrs };
+        const values = { attrs, priorAttrs: undefined };
         const subject = resourceSubject({ address, provider, schema: schema.block, operation: "no-op", ...values });
         this.#objects.set(subject.address, subject);
       }
     }
   }
-}
-
-function moduleSubject(values: ModuleValues): ModuleSubject {
-  const { call, version, module } = values.node;
-  return {
-    kind: "module",
-    address: formatModuleInstance(values.address),
-    source: call?.source ?? "",
-    meta: moduleMeta(version),
-    get attrs() {
-      return objectValue(new Map(Array.from(module.variables.keys(), (name) => [name, values.variable(name)])));
-    },
-  };
 }

@@ -34,9 +34,9 @@ async function planned(config, policy, files = {}) {
 }
 
 /** The findings of the apply, without those of its plan, and the objects that it leaves. */
-async function applied(config, policy, files = {}) {
-  const project = await open({ files: { "main.tf": config, ...files }, policies: [texts(policy)] });
-  const findings = (await findingsOf(project.apply())).filter(({ extra }) => !extra?.isInformation);
+async function applied(config, policy, options = {}) {
+  const project = await open({ files: { "main.tf": config }, policies: [texts(policy)] });
+  const findings = (await findingsOf(project.apply(options))).filter(({ extra }) => !extra?.isInformation);
   return { findings, objects: await project.state.list() };
 }
 
@@ -76,11 +76,11 @@ describe("a plan", () => {
     },
   );
 
-  it("has each instance of a module judged, at the line of its call", async () => {
+  it("has a module judged, at the line of its call", async () => {
     const config = '\nmodule "m" {\nsource = "./m"\ncount = 2\n}';
     const policy = rule('meta.source != "./m"', "", "No.", 'module_policy "*" "r"');
-    const [{ detail }] = await planned(config, policy, { "m/main.tf": "" });
-    expect(detail).toContain("No.\n  module.m[0] (main.tf:2)\n  module.m[1] (main.tf:2)");
+    const found = await planned(config, policy, { "m/main.tf": "" });
+    expect(found).toMatchObject([{ severity: "error", address: "module.m", subject: { start: { line: 2 } } }]);
   });
 
   it("counts a replacement as a deletion and a creation, and leaves unchanged objects alone", async () => {
@@ -122,7 +122,10 @@ describe("an apply", () => {
   });
 
   it("gives one warning for the objects that break an advisory rule", async () => {
-    const { findings, objects } = await applied(chain + object("c", "input = terraform_data.b.id"), rule(short, advisory));
+    const { findings, objects } = await applied(
+      chain + object("c", "input = terraform_data.b.id"),
+      rule(short, advisory),
+    );
     expect(findings).toMatchObject([{ severity: "warning", detail: expect.stringMatching(/data\.b.*\n.*data\.c/) }]);
     expect(objects).toHaveLength(3);
   });
@@ -134,10 +137,10 @@ describe("an apply", () => {
     });
   });
 
-  const joined = (condition) =>
+  const joined = (condition, more = "") =>
     rule(
       `core::length([for each in core::getresources("terraform_data", { input = attrs.id }) : each if ${condition}]) == 1`,
-      'filter = attrs.triggers_replace == "owner"',
+      `filter = attrs.triggers_replace == "owner"\n${more}`,
     );
   const pair =
     object("a", 'triggers_replace = "owner"') + object("b", 'input = terraform_data.a.id\ntriggers_replace = "open"');
@@ -150,13 +153,19 @@ describe("an apply", () => {
   });
 
   it.each([
-    ["closed", [denied], 1],
-    ["open", [], 2],
-  ])("judges an object in the round that plans its partner, which must be %s", async (wanted, found, count) => {
-    const config = pair.replace("input =", "for_each = toset([terraform_data.a.id])\ninput =");
-    const { findings, objects } = await applied(config, joined(`each.triggers_replace == "${wanted}"`));
-    expect([summaries(findings), objects.length]).toEqual([found, count]);
-  });
+    ["closed", "", [denied], 1],
+    ["closed", 'operations = ["create"]', [denied], 1],
+    ["open", 'operations = ["create"]', [], 2],
+  ])(
+    "judges an object in the round that plans its partner, which must be %s %s",
+    async (wanted, more, found, count) => {
+      const config = pair.replace("input =", "for_each = toset([terraform_data.a.id])\ninput =");
+      const { findings, objects } = await applied(config, joined(`each.triggers_replace == "${wanted}"`, more), {
+        rounds: true,
+      });
+      expect([summaries(findings), objects.length]).toEqual([found, count]);
+    },
+  );
 
   it("does not deny an object whose partner has yet to be created", async () => {
     expect(await applied(pair, joined('each.triggers_replace == "open"'))).toEqual({ findings: [], objects: both });

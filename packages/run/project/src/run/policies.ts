@@ -30,7 +30,12 @@ export interface Policies {
 
 const noSources: SourceLookup = { source: () => undefined };
 
-export const noPolicies: Policies = { reviewers: [], hcl: [], programs: [], withSources: (lookup = noSources) => lookup };
+export const noPolicies: Policies = {
+  reviewers: [],
+  hcl: [],
+  programs: [],
+  withSources: (lookup = noSources) => lookup,
+};
 
 /**
  * Load policies. If that fails, the result's reviewer denies every plan with the same errors. `onRead` gets the paths that
