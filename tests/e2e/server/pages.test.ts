@@ -350,7 +350,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
     await admin.page.locator("[type=file]").setInputFiles(file);
     await until(() => admin.page.locator("[name='path:name']").inputValue());
     expect(await admin.refusal("Upload", {})).toContain("not valid TypeScript");
-    await admin.submit("Upload", { TypeScript: source });
+    await admin.submit("Upload", { "HCL or TypeScript": source });
     expect(await stored()).toEqual([["any", source]]);
     await approver.open("default/@policies");
     expect(await approver.shown("details")).toMatch(/^any Changed by .*definePolicy/);

@@ -349,6 +349,36 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     await server.apply(workspace, item("allowed"));
   });
 
+  it("checks a plan with a policy in HCL, whose inputs no variable can change", async () => {
+    await server.api("POST", "/organizations", resource({ name: "hcl" }));
+    const policy = `input "level" {
+      type = string
+      default = "advisory"
+    }
+    resource_policy "terraform_data" "inputs" {
+      enforcement_level = input.level
+      enforce {
+        condition = attrs.input != "public"
+        error_message = "Nothing is public."
+      }
+    }`;
+    const path = "/organizations/hcl/policies";
+    await expect(server.api("PUT", `${path}/a?input.levl=mandatory`, policy)).rejects.toThrow("has no input");
+    await expect(server.api("PUT", `${path}/a`, `${policy}}`)).rejects.toThrow("in line 11");
+    await server.api("PUT", `${path}/a?input.level=mandatory`, policy);
+    await server.api("PUT", `${path}/a`, `${policy}\n`);
+    expect(await server.api("GET", path)).toMatchObject([{ attributes: { kind: "hcl", inputs: { level: "mandatory" } } }]);
+    const workspace = await server.workspace({}, "hcl");
+    const lowering = { key: "TFPOLICY_INPUT_level", value: "advisory", category: "env" };
+    await server.api("POST", `/workspaces/${workspace.id}/vars`, resource(lowering));
+    const main = 'resource "terraform_data" "a" { input = "public" }';
+    const denied = await server.startRun(workspace, main, { "auto-apply": true });
+    expect(await server.settled(denied)).toMatchObject({ status: "errored" });
+    expect(await server.log(denied, "plan")).toContain("Nothing is public.");
+    await server.api("PUT", `${path}/a?input.level=`, policy);
+    await server.apply(workspace, main);
+  });
+
   it.skipIf(!isOnPath("conftest"))("checks a plan with conftest (needs conftest)", async () => {
     // A run has a user of its own, who may not reach the installed program.
     const tools = sharedDirectory().path;

@@ -22,6 +22,7 @@ export {
 export { unverifiedPackages } from "./modules/locks/verify-packages.js";
 export { mayWriteFiles } from "./modules/may-write-files.js";
 export type { ModuleEvent } from "./modules/module-events.js";
+export type { ModuleGate } from "./modules/module-installation.js";
 export { ModuleInstaller } from "./modules/module-installer.js";
 export {
   type ModuleManifest,
@@ -41,7 +42,7 @@ export {
   unmetConstraints,
 } from "./providers/embedded-providers.js";
 export { installProviders } from "./providers/install-providers.js";
-export type { InstallEvent } from "./providers/install-request.js";
+export type { InstallEvent, ProviderGate } from "./providers/install-request.js";
 export {
   type InstallationMethod,
   impliedMethods,

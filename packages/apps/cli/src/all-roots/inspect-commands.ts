@@ -173,15 +173,25 @@ export function show(showHere: Command["run"]): Command {
   return rootsCommand({
     synopsis: "show -all [options] [PLAN]",
     summary: "Show a plan that plan -all has saved, or the state of every root",
-    options: [...formatOptions, eachOption, outDirOption],
-    flags: { ...formatFlags, ...ownPlanFlags },
+    options: [
+      ...formatOptions,
+      eachOption,
+      outDirOption,
+      { flag: "-policies=DIR", text: "Without PLAN, check what is deployed with these HCL policies. Can be repeated." },
+    ],
+    flags: { ...formatFlags, ...ownPlanFlags, policies: flag.list() },
     mostArguments: 1,
     printsDocument: () => true,
     async run(job) {
       const [file] = job.args;
       const format = formatOf(job.flags);
       const own = await ownPlanFiles(job.flags, file);
-      if (own !== undefined || file === undefined) return showEachRoot(job, showHere, format, own);
+      const { policies } = job.flags;
+      if (own !== undefined || file === undefined) return showEachRoot(job, showHere, format, own, policies);
+      if (policies.length > 0) {
+        const detail = 'This file has the plans of several roots. Check them with "plan -all" or "apply -all".';
+        return reportError(job.context, "Unsupported option -policies", detail);
+      }
       const plan = await openSaved(job, file, "show");
       if (plan === undefined || (format === "json" && (await refusesRootsDocument(job.context, plan)))) return 1;
       await showRootsPlan(job, plan, format);

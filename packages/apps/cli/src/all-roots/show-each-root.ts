@@ -13,6 +13,7 @@ export async function showEachRoot(
   showHere: Command["run"],
   format: string,
   own: OwnPlanFiles | undefined,
+  policies: readonly string[],
 ): Promise<number> {
   const kept = own ? await keptDependencies(job.set, job.selection, own, job.run) : [];
   const selected = kept.length === 0 ? undefined : await matchNames(job.set, job.selection, job.run);
@@ -20,7 +21,8 @@ export async function showEachRoot(
   const showOne = (context: CommandContext, root: Root): Promise<number> => {
     const file = own && planFileOf(root, own);
     const extra = takeFlags(takeViewFlags(root.unit?.args ?? []).rest, ["var", "var-file"]).rest;
-    const args = operandsLast([...extra, ...(format === "text" ? [] : [`-${format}`]), ...(file ? [file] : [])]);
+    const options = [...(format === "text" ? [] : [`-${format}`]), ...policies.map((each) => `-policies=${each}`)];
+    const args = operandsLast([...extra, ...options, ...(file ? [file] : [])]);
     context.terminal.err(`# ${escapeLine(root.name)}\n`);
     return showHere({ ...(format === "json" ? namingRoot(context, root) : context), typedArguments: args }, args);
   };

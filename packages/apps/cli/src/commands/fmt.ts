@@ -29,7 +29,7 @@ export const fmt: Command = {
     synopsis: "fmt [options] [target...]",
     summary: "Reformat your configuration in the standard style",
     description: [
-      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars), test and query files, the files of a Terraform Stack that has a backend, landform.hcl and landform.roots.hcl in the standard style. Files in JSON syntax stay as they are.",
+      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars), test and query files, the files of a Terraform Stack that has a backend, landform.hcl and landform.roots.hcl in the standard style. A .policy.hcl or .policytest.hcl file is rewritten if you name it. Files in JSON syntax stay as they are.",
       'Each target is a directory or a file; the default is the current directory. "-" formats standard input and prints the result.',
     ],
     options: [
@@ -66,6 +66,7 @@ export const fmt: Command = {
 
 const ownFiles = ["landform.hcl", "landform.roots.hcl"];
 const stackFiles = /\.tf(?:component|deploy)\.hcl$/;
+const policyFiles = /\.policy(?:test)?\.hcl$/;
 const extensions = [".tf", ".tfvars", ".tftest.hcl", ".tfmock.hcl"];
 const tofuExtensions = [...extensions, ".tofu", ".tofutest.hcl", ".tofumock.hcl"];
 
@@ -110,7 +111,7 @@ class FormatJob {
       this.#problem(`No file or directory at ${target}`);
     } else if (info.isDirectory()) {
       await this.#formatDirectory(target);
-    } else if (this.#isFormattable(target) || stackFiles.test(target)) {
+    } else if (this.#isFormattable(target) || stackFiles.test(target) || policyFiles.test(target)) {
       await this.#formatFile(path.normalize(target));
     } else {
       this.#problem(

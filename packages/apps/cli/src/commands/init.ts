@@ -11,6 +11,7 @@ import { initFromModule } from "../init/init-from-module.js";
 import { initProjectBackend } from "../init/init-project-backend.js";
 import { initProjectModules, openWithPresentModules } from "../init/init-project-modules.js";
 import { initProjectProviders, initStoreProvider } from "../init/init-project-providers.js";
+import type { InstallGates } from "../policies/install-gates.js";
 import { projectOptions } from "../project-options.js";
 import { createInitView } from "../views/init-view.js";
 import { report } from "../views/report.js";
@@ -30,6 +31,7 @@ const flags = {
   "force-copy": flag.bool(),
   lockfile: flag.string(),
   "plugin-dir": flag.list(),
+  policies: flag.list(),
   "backend-config": flag.list(),
   cloud: flag.bool(true),
   "ignore-remote-version": flag.bool(),
@@ -67,6 +69,10 @@ export const init: Command = {
         flag: "-plugin-dir=PATH",
         text: "Install providers only from this directory. Can be repeated.",
       },
+      {
+        flag: "-policies=DIR",
+        text: "Check the source and version of each module and provider with these HCL policies, before its download. Can be repeated.",
+      },
       { flag: "-input=false", text: "Do not prompt for input." },
       { flag: "-json", text: "Print machine-readable output, one JSON object per line." },
       { flag: "-no-color", text: "Disable coloured output." },
@@ -103,18 +109,24 @@ export const init: Command = {
       report(context, [{ severity: "error", summary, detail: "" }]);
       return 1;
     }
+    const gates =
+      parsed.flags.policies.length === 0
+        ? {}
+        : await (await import("../policies/install-gates.js")).installGates(context, parsed.flags);
+    if (gates === undefined) return 1;
     // Terraform asks for `const` variables when it plans, but not here.
     return initialize(
       withVariablePrompts(context, parsed.flags.input && hasFeature(context.dialect, "initAsksForVariables")),
       {
         ...parsed.flags,
+        ...gates,
         backend: parsed.flags.backend && parsed.flags.cloud,
       },
     );
   },
 };
 
-type Flags = FlagValues<typeof flags>;
+type Flags = FlagValues<typeof flags> & Partial<InstallGates>;
 
 async function initialize(context: CommandContext, values: Flags): Promise<number> {
   const view = createInitView(context);
@@ -143,6 +155,7 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     testDirectory: values["test-directory"],
     lockFileMode: values.lockfile,
     pluginDirectories: values["plugin-dir"],
+    gate: values.providerGate,
   };
   if (values.backend && opened.project.root.module.backend?.providerName !== undefined) {
     if (!(await initStoreProvider(context, opened.project, view, providers))) return 1;

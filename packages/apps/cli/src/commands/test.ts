@@ -30,6 +30,7 @@ const flags = {
   filter: flag.list(),
   json: flag.bool(),
   "junit-xml": flag.string(),
+  policies: flag.list(),
   "test-directory": flag.string(defaultTestDirectory),
   var: flag.list(),
   "var-file": flag.list(),
@@ -57,6 +58,7 @@ export const test: Command = withDifferences({
       { flag: "-junit-xml=FILE", text: "Also write the results to this file as JUnit XML." },
       { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-parallelism=n", text: "Limit the concurrent operations within a run. Defaults to 10." },
+      { flag: "-policies=DIR", text: "Run the *.policytest.hcl files below this directory instead. Can be repeated." },
       {
         flag: "-run-parallelism=n",
         text: "Limit the concurrent parallel runs (Terraform 1.12, or the feature parallel_tests). Defaults to 10.",
@@ -75,6 +77,11 @@ export const test: Command = withDifferences({
     if (parsed.error !== undefined) return usageError(context, test.usage, parsed.error);
     if (ordered.some(({ name }) => name === "run-parallelism") && !hasFeature(context.dialect, "parallelTests")) {
       return usageError(context, test.usage, "flag provided but not defined: -run-parallelism");
+    }
+    if (parsed.flags.policies.length > 0) {
+      const { testPolicies } = await import("../policies/test-policies.js");
+      const given = ordered.map(({ name }) => name);
+      return testPolicies(context, parsed.flags, given);
     }
     const variables = variableOptions(ordered, context);
     if (report(context, variables.diagnostics)) return 1;

@@ -3,6 +3,7 @@ import { commandOf } from "@landform/dialect";
 import {
   type LockMode,
   type ModuleEvent,
+  type ModuleGate,
   type ModuleInstaller,
   moduleLocksName,
   writeModuleManifest,
@@ -33,6 +34,7 @@ export interface ModuleFlags {
   readonly upgrade: boolean;
   readonly lockfile: string;
   readonly "test-directory": string;
+  readonly moduleGate?: ModuleGate;
 }
 
 /** A project with those of its modules that are on this machine already. */
@@ -56,6 +58,7 @@ export async function openWithPresentModules(given: ProjectOptions, flags: Modul
     ...options,
     upgrade: flags.upgrade,
     lockMode: lockModeOf(flags),
+    gate: flags.moduleGate,
     onEvent,
   });
   const opened = await installProjectModules(options, installer, flags["test-directory"]);
@@ -104,6 +107,7 @@ function openWithAllModules(
       ...options,
       upgrade,
       lockMode: lockModeOf(flags),
+      gate: flags.moduleGate,
       mayFetch: true,
       onEvent: view.module,
       onDownload,

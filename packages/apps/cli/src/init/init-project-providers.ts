@@ -2,7 +2,7 @@ import process from "node:process";
 import { formatProviderForDisplay } from "@landform/addrs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
-import { platformOf, writePluginPath } from "@landform/installer";
+import { type ProviderGate, platformOf, writePluginPath } from "@landform/installer";
 import {
   type InitializedProviders,
   type InitProvidersOptions,
@@ -28,6 +28,7 @@ export interface InitProviderFlags {
   /** `readonly`, or anything else for none. */
   readonly lockFileMode: string;
   readonly pluginDirectories: readonly string[];
+  readonly gate?: ProviderGate | undefined;
 }
 
 /** Install the providers of a project and record the selections, telling what happens. False after errors. */
@@ -61,7 +62,7 @@ async function install(
   context: CommandContext,
   project: Project,
   view: InitView,
-  { upgrade, lockFileMode, pluginDirectories, testDirectory }: InitProviderFlags,
+  { upgrade, lockFileMode, pluginDirectories, testDirectory, gate }: InitProviderFlags,
   scope: Pick<InitProvidersOptions, "state" | "only">,
 ): Promise<boolean> {
   const { env, originalDirectory } = context;
@@ -76,6 +77,7 @@ async function install(
         ...scope,
         upgrade,
         testDirectory,
+        gate,
         env,
         launchDirectory: originalDirectory,
         ...(pluginDirectories.length > 0 && { pluginDirectories: pluginDirectories.filter((one) => one !== "") }),

@@ -1,25 +1,22 @@
-import { isBuiltin } from "node:module";
 import { decodeText, encodingProblem } from "@landform/system";
-import { RequestError } from "../errors.js";
 import { organizationMember, wholeOrganization } from "../http/finders.js";
 import { readBody } from "../http/input.js";
 import { notFound, param, type Route, route } from "../http/route.js";
 import { deletePolicy, listPolicies, savePolicy } from "../store/policies.js";
+import { checkedPolicy, refusal } from "./check-policy.js";
 import { sendList, sendNothing } from "./send.js";
 
 const path = "/organizations/:organization/policies";
-
-const refusal = (reason: string): RequestError => new RequestError(422, `The policy was not saved: ${reason}.`);
 
 export const policyRoutes: readonly Route[] = [
   route(`GET ${path}`, "read", organizationMember, async (request) =>
     sendList(
       request,
       await listPolicies(request.database, request.organization),
-      ({ name, source, updatedBy, updatedAt }) => ({
+      ({ name, kind, source, inputs, updatedBy, updatedAt }) => ({
         type: "policies",
         id: name,
-        attributes: { name, source, "updated-by": updatedBy, "updated-at": updatedAt },
+        attributes: { name, kind, source, inputs, "updated-by": updatedBy, "updated-at": updatedAt },
       }),
     ),
   ),
@@ -27,13 +24,12 @@ export const policyRoutes: readonly Route[] = [
     const body = await readBody(request);
     const problem = encodingProblem(body);
     if (problem !== undefined) throw refusal(problem);
-    const policy = {
-      name: param(request, "name"),
-      source: decodeText(body),
-      updatedBy: request.token.name,
-    };
-    await checkPolicy(policy);
-    await savePolicy(request.database, request.organization, policy);
+    const { database, organization, token, http } = request;
+    const name = param(request, "name");
+    const earlier = (await listPolicies(database, organization)).find((each) => each.name === name);
+    const given = Object.entries(http.req.query()).map(([key, value]) => [inputName(key), value] as const);
+    const policy = await checkedPolicy({ name, source: decodeText(body), given, kept: earlier?.inputs ?? {} });
+    await savePolicy(database, organization, { ...policy, updatedBy: token.name });
     return sendNothing(request);
   }),
   route(`DELETE ${path}/:name`, "manage-policies", wholeOrganization, async (request) => {
@@ -42,15 +38,8 @@ export const policyRoutes: readonly Route[] = [
   }),
 ];
 
-/** A policy that does not load would fail every run. The server holds the keys, so it only reads the code. */
-async function checkPolicy({ name, source }: { readonly name: string; readonly source: string }): Promise<void> {
-  const { inspectSource } = await import("@landform/typescript-loader");
-  const { syntaxError, imports } = await inspectSource(`/${name}.ts`, source);
-  const foreign = imports.find((each) => each !== "landform/policy" && !isBuiltin(each));
-  if (syntaxError !== undefined) throw refusal(`it is not valid TypeScript (${syntaxError})`);
-  if (foreign !== undefined)
-    throw refusal(`it imports ${JSON.stringify(foreign)}, but has only "landform/policy" and Node's modules`);
-  const hasCheck = /\bcheck\b/.test(source) && /\b(definePolicy|export|exports)\b/.test(source);
-  if (!hasCheck && !/\b(checkov|conftest|trivy)\b/.test(source))
-    throw refusal("it defines no policy. Export the result of definePolicy({ name, check })");
+/** A misspelled parameter would leave a rule at its default level. */
+function inputName(parameter: string): string {
+  if (parameter.startsWith("input.")) return parameter.slice("input.".length);
+  throw refusal(`the parameter ${JSON.stringify(parameter)} is unknown. Set an input with input.NAME=VALUE`);
 }

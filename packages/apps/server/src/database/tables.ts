@@ -157,6 +157,8 @@ export interface Tables {
     source: string;
     updatedBy: string;
     updatedAt: Generated<Date>;
+    kind: Generated<string>;
+    inputs: Generated<object>;
   };
   poolTokens: {
     id: string;

@@ -60,7 +60,11 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   const inputs = await readInputs(root);
   const { isInferred, isUnpinned } = inputs;
   const inferred = (isInferred || isUnpinned) && inputs.dialect && dialectNamed(inputs.dialect);
-  const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
+  const policies = task.policies.map(async ({ name, kind, source, inputs = {} }) =>
+    kind === "hcl"
+      ? { files: [{ filename: `${name}.policy.hcl`, text: source }], inputs }
+      : writeBelow(root, `policies/${name}.ts`, source),
+  );
   const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
     directory,

@@ -108,7 +108,13 @@ export interface Task {
   readonly secretVariables: readonly string[];
   /** The outputs of other workspaces that are derived from their secrets. */
   readonly secretOutputs: readonly string[];
-  readonly policies: readonly { readonly name: string; readonly source: string }[];
+  /** A policy without a `kind` is TypeScript. An older worker takes HCL for that too, and fails the run. */
+  readonly policies: readonly {
+    readonly name: string;
+    readonly source: string;
+    readonly kind?: "typescript" | "hcl";
+    readonly inputs?: Readonly<Record<string, string>>;
+  }[];
   /** The worker adds this and the next member, which belong to its machine. */
   readonly cliConfig?: string;
   /** The directory of the worker's provider cache, if it has one. */

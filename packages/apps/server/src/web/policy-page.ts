@@ -19,7 +19,7 @@ export const policyPage: Route = route(
     const entries = policies.map(
       (policy) => html`<details><summary><b>${policy.name}</b>
       <span class="aside"></span><span class="muted">Changed by ${policy.updatedBy} ${ago(policy.updatedAt)}</span></summary>
-      <pre class="log">${policy.source}</pre>${mayManage && changeForms(request, policy)}</details>`,
+      <pre class="log">${policy.source}</pre>${inputList(policy)}${mayManage && changeForms(request, policy)}</details>`,
     );
     const list =
       entries.length > 0 ? html`<div class="entries">${entries}</div>` : html`<p class="empty">There is no policy.</p>`;
@@ -28,6 +28,10 @@ export const policyPage: Route = route(
     return sendOrganizationTab(request, "Policies", html`${heading}${list}`);
   },
 );
+
+function inputList({ inputs }: Policy): readonly Html[] {
+  return Object.entries(inputs).map(([name, value]) => html`<p>Input <code>${name}</code>: <code>${value}</code></p>`);
+}
 
 function uploadForm(request: OrganizationPageRequest, policies: readonly Policy[]): Html {
   const form = { opener: "Upload a policy", look: "primary", heading: "Upload a policy", button: "Upload" } as const;
@@ -48,6 +52,6 @@ function changeForms(request: OrganizationPageRequest, { name, source }: Policy)
 /** The script copies the file into the text area, and only that is sent. */
 function sourceFields(source: string): Html {
   const help = "A policy that denies or throws fails the run, so try it first with landform plan -policy=FILE.";
-  return html`${field("File", html`<input type="file" accept=".ts,.mts,.js,.mjs">`)}
-    ${field("TypeScript", textArea("body:", source, 12), help)}`;
+  return html`${field("File", html`<input type="file" accept=".hcl,.ts,.mts,.js,.mjs">`)}
+    ${field("HCL or TypeScript", textArea("body:", source, 12), help)}`;
 }

@@ -19,6 +19,7 @@ import {
   installProviders,
   type LockFile,
   mirrorMethods,
+  type ProviderGate,
   type ProviderLock,
   type ProviderRequirement,
   providerConstraints,
@@ -53,6 +54,7 @@ export interface InitProvidersOptions {
   readonly downloads?: SharedDownloads | undefined;
   /** Cancels downloads. */
   readonly signal?: AbortSignal | undefined;
+  readonly gate?: ProviderGate | undefined;
   readonly onEvent?: (event: ProviderEvent) => void;
   readonly onDownload?: (progress: DownloadProgress) => void;
 }
@@ -144,6 +146,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     ...(cliConfig.sharedDirectory !== undefined && { sharedDirectory: cliConfig.sharedDirectory }),
     embeddedVersion: (requirement) => embeddedVersion(project, requirement),
     locksEmbedded: isLocking,
+    gate: options.gate,
     onEvent: emit,
     onDownload: options.onDownload,
   });

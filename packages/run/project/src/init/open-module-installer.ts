@@ -6,6 +6,7 @@ import {
   dataDirectoryOf,
   type LockMode,
   type ModuleEvent,
+  type ModuleGate,
   ModuleInstaller,
   ModuleLocker,
   type ModuleManifest,
@@ -40,6 +41,7 @@ export interface ModuleInstallOptions extends Pick<ProjectOptions, "lockDirector
   readonly downloads?: SharedDownloads | undefined;
   /** Cancels downloads. */
   readonly signal?: AbortSignal | undefined;
+  readonly gate?: ModuleGate | undefined;
   readonly onEvent?: (event: ModuleEvent) => void;
   readonly onDownload?: (progress: DownloadProgress) => void;
 }
@@ -56,6 +58,7 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
   const { unlock, lockMode: mode, lockDirectory = directory, files } = options;
   return new ModuleInstaller({
     unlock,
+    gate: options.gate,
     locker: await ModuleLocker.open({ directory: lockDirectory, mode, env, files, target: dialect.target }),
     installedDirectory: path.join(parent, "modules"),
     dialect,

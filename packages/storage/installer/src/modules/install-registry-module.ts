@@ -17,7 +17,7 @@ export async function installRegistryModule(
 ): Promise<InstalledCode | undefined> {
   const { path: callPath, packageDirectory, pin, diags, tell } = installation;
   const version = pin?.version ?? (await chooseVersion(source, installation, sources));
-  if (version === undefined) return undefined;
+  if (version === undefined || !installation.admits(version)) return undefined;
   tell({ kind: "download", path: callPath, source: packageName(source), version });
   const release = { module: source, version };
   const ofPackage =

@@ -8,7 +8,7 @@ import {
   satisfies,
 } from "@landform/addrs";
 import type { ResolvedModule } from "@landform/config";
-import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isValidIdentifier } from "@landform/hcl";
 import { comparablePath, joinablePath } from "@landform/system";
@@ -23,6 +23,7 @@ import { type ModuleEvent, OrderedModuleEvents } from "./module-events.js";
 import type {
   InstallableCall,
   InstalledCode,
+  ModuleGate,
   ModuleInstallation,
   ModuleInstallRequest,
 } from "./module-installation.js";
@@ -45,6 +46,7 @@ export interface ModuleInstallerOptions {
   readonly installedDirectory?: string;
   /** Undefined: what is not on this machine is left out; `isComplete` tells of it. */
   readonly sources?: ModuleSources;
+  readonly gate?: ModuleGate | undefined;
   /** In the order of the module tree. */
   readonly onEvent?: (event: ModuleEvent) => void;
 }
@@ -135,7 +137,7 @@ export class ModuleInstaller {
     const isKept = locked === undefined ? !this.#replaced.has(callPath.slice(0, -1).join(".")) : locked === "installed";
     if (record !== undefined && isKept) {
       this.#records.set(key, record);
-      return resolvedAs(record);
+      return this.#admits(request, record.version, diags) ? resolvedAs(record) : undefined;
     }
     this.#replaced.add(key);
     const found = await this.#install(request, call.sourceAddress, locked === "installed" ? undefined : locked, diags);
@@ -148,6 +150,13 @@ export class ModuleInstaller {
   };
 
   readonly onLoaded = (callPath: Module): void => this.#events.end(callPath);
+
+  #admits(request: ModuleInstallRequest, version: string | undefined, diags: DiagnosticSink): boolean {
+    const findings = this.#options.gate?.(request, version) ?? [];
+    for (const finding of findings) diags.add(finding);
+    this.#hasFailed ||= hasErrors(findings);
+    return !hasErrors(findings);
+  }
 
   /** What was installed before, when it is what the call wants. */
   async #fittingRecord({ path: callPath, call }: ModuleInstallRequest, source: ModuleSource) {
@@ -224,11 +233,13 @@ export class ModuleInstaller {
       call,
       parentDirectory,
       packageDirectory: path.posix.join(joinablePath(directory), callPath.join(".")),
+      admits: (version) => this.#admits(installation, version, diags),
       dialect,
       diags,
       tell: (event) => this.#events.add(event),
       sourceOf: (module) => this.#sourcesByKey.get(module.join(".")),
     };
+    if (source.kind !== "registry" && !this.#admits(installation, undefined, diags)) return undefined;
     if (source.kind === "local") return installLocalModule(source, installation);
     if (sources === undefined) {
       this.#isComplete = false;

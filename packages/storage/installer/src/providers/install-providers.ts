@@ -1,5 +1,5 @@
 import { formatProvider, formatVersion, type Provider } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
 import { isBackendAlias } from "../services/host-aliases.js";
@@ -52,7 +52,7 @@ export async function installProviders(request: InstallRequest): Promise<Install
   }));
   const results = await mapConcurrently(steps, atATime, async ({ requirement, step }) => ({
     requirement,
-    ...(await take(step, requirement, sources, request)),
+    ...(await takeIfAdmitted(step, requirement, sources, request)),
   }));
   const installed = results.flatMap(({ release }) => release ?? []);
   return {
@@ -92,6 +92,26 @@ interface StepResult {
   readonly release?: InstalledRelease;
   readonly isStandIn?: boolean;
   readonly diagnostics: readonly Diagnostic[];
+}
+
+async function takeIfAdmitted(
+  step: Step,
+  requirement: ProviderRequirement,
+  sources: ProviderSources,
+  request: InstallRequest,
+): Promise<StepResult> {
+  const { provider } = requirement;
+  const version = versionOf(step, requirement, request);
+  const findings = version === undefined ? [] : (request.gate?.(provider, version) ?? []);
+  if (hasErrors(findings)) return { lock: request.locks.get(formatProvider(provider)), diagnostics: findings };
+  const result = await take(step, requirement, sources, request);
+  return { ...result, diagnostics: [...findings, ...result.diagnostics] };
+}
+
+function versionOf(step: Step, requirement: ProviderRequirement, request: InstallRequest): string | undefined {
+  if (step.kind === "installed") return step.lock.version;
+  if (step.kind === "install") return formatVersion(step.release.version);
+  return step.kind === "problem" ? undefined : request.embeddedVersion?.(requirement);
 }
 
 async function take(

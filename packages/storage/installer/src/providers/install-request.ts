@@ -1,4 +1,5 @@
 import type { Provider } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ProcessEnvironment } from "@landform/system";
 import type { ServiceHosts } from "../services/service-hosts.js";
@@ -11,6 +12,9 @@ import type { PackageHasher } from "./package-hasher.js";
 import type { Platform } from "./platform.js";
 import type { ProviderConstraint } from "./provider-constraints.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
+
+/** Is asked before a provider is downloaded or kept. An error refuses it. */
+export type ProviderGate = (provider: Provider, version: string) => readonly Diagnostic[];
 
 export interface InstallRequest {
   /** Without those that are built in. */
@@ -43,6 +47,7 @@ export interface InstallRequest {
    * provider is not embedded, or has a package in a directory.
    */
   readonly locksEmbedded?: boolean;
+  readonly gate?: ProviderGate | undefined;
   onEvent?(event: InstallEvent): void;
   readonly onDownload?: FetchOptions["onDownload"];
 }

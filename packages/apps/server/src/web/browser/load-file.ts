@@ -4,5 +4,5 @@ export async function loadFile({ files, form }: HTMLInputElement): Promise<void>
   if (!file || !area) return;
   area.value = await file.text();
   const name = form?.querySelector<HTMLInputElement>("[name='path:name']");
-  if (name?.value === "") name.value = file.name.replace(/\.\w+$/, "").replace(/[^\w-]+/g, "-");
+  if (name?.value === "") name.value = file.name.replace(/\.policy\.hcl$|\.\w+$/, "").replace(/[^\w-]+/g, "-");
 }
