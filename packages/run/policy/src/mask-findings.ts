@@ -20,7 +20,7 @@ export function maskFindings(
   const secrets = [
     ...[...slots.values()].flatMap((slot) => secretsIn(slot, isExported ? [slot.planned, ...slot.shown] : slot.shown)),
     ...(isExported ? storedSecrets(subject) : []),
-    ...whole.modules.flatMap(({ source }) => Array.from(source.matchAll(sourceCredential), ([secret]) => secret)),
+    ...whole.modules.flatMap(({ source }) => credentialsIn(source)),
   ];
   const names = plan.changes.flatMap(({ address: { resource }, previousAddress }) => [
     `${resource.type}.${resource.name}`,
@@ -59,6 +59,10 @@ function storedSecrets({ plan, schemasOf }: PlanToCheck): readonly string[] {
   });
   const deferred = plan.deferred.map(({ change }) => change.change.after);
   return [...values, ...deferred].flatMap(confidentialTexts).filter((text) => !isPlainWord(text));
+}
+
+export function credentialsIn(moduleSource: string): readonly string[] {
+  return Array.from(moduleSource.matchAll(sourceCredential), ([secret]) => secret);
 }
 
 /** A password in a module's URL, a token in the place of its user, or a secret query parameter. */

@@ -111,7 +111,7 @@ export {
   remoteStatesIn,
 } from "./plan/find-received-secrets.js";
 export { generationProblem, writeQueryConfig } from "./plan/generated-config.js";
-export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges } from "./plan/hidden-keys.js";
+export { hasHiddenKeys, hideKeys, hideKeysIn, hideKeysInChanges, hideKeysInDiagnostic } from "./plan/hidden-keys.js";
 export { createOwnBuildTest } from "./plan/module-paths.js";
 export { otherPlanFileDetail } from "./plan/other-plan-files.js";
 export { placeOfRoot } from "./plan/place-of-root.js";
@@ -146,7 +146,7 @@ export {
 } from "./providers/check-providers.js";
 export { withDeferringProviders } from "./providers/deferring-providers.js";
 export { devOverrideWarnings } from "./providers/dev-override-warning.js";
-export { inProcessProviders, lacksEmbeddedLocks } from "./providers/embedded-locks.js";
+export { embeddedVersion, inProcessProviders, lacksEmbeddedLocks } from "./providers/embedded-locks.js";
 export { embeddedProviders } from "./providers/embedded-providers.js";
 export { type LoadedProviders, loadProviders, type SourceProvider } from "./providers/load-source-providers.js";
 export { withProviderOverrides } from "./providers/override-providers.js";

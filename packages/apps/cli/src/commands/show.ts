@@ -60,6 +60,8 @@ type Format = "text" | (typeof formats)[number];
 interface View {
   readonly format: Format;
   readonly policyPaths: readonly string[];
+  /** All policies were given with `-policies`, which also checks a state. */
+  readonly mayCheckState: boolean;
 }
 
 /** OpenTofu's ways to say what to show. */
@@ -76,6 +78,7 @@ export const show: Command = {
       { flag: "-markdown", text: "Print a saved plan as a comment for a pull request." },
       { flag: "-html", text: "Print a saved plan as one self-contained web page." },
       policyOption,
+      { flag: "-policies=DIR", text: "Without FILE, check what is deployed with these HCL policies. Can be repeated." },
       { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-state", text: "OpenTofu: show the current state, which is the default." },
       { flag: "-plan=FILE", text: "OpenTofu: show a saved plan." },
@@ -92,14 +95,15 @@ export const show: Command = {
       return wrongUsage(context, "Too many command line arguments", "Expected at most one positional argument.");
     const view = chosenView(context, parsed.flags);
     if (view === undefined) return 1;
-    return file === undefined || file === "" ? showCurrentState(context, view) : showFile(context, file, view);
+    return showOperand(context, file, view);
   },
 };
 
 /** Undefined, after an error, if more than one format is chosen. */
 function chosenView(context: CommandContext, values: FlagValues<typeof flags>): View | undefined {
   const chosen = formats.filter((format) => values[format]);
-  if (chosen.length <= 1) return { format: chosen[0] ?? "text", policyPaths: policyPathsOf(values) };
+  const mayCheckState = values.policies.length > 0 && values.policy.length === 0;
+  if (chosen.length <= 1) return { format: chosen[0] ?? "text", policyPaths: policyPathsOf(values), mayCheckState };
   const names = chosen.map((format) => `-${format}`).join(" and ");
   wrongUsage(context, "Conflicting output formats", `The options ${names} each select a format. Use only one of them.`);
   return undefined;
@@ -157,7 +161,7 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
   if (config) return showConfiguration(context);
   if (module !== "") return showModule(context, module);
   if (plan !== "") return showPlan(context, plan, view);
-  return file === undefined || file === "" ? showCurrentState(context, view) : showFile(context, file, view);
+  return showOperand(context, file, view);
 }
 
 /** The configuration here, with all modules that it calls. */
@@ -240,6 +244,17 @@ async function readIfFile(file: string): Promise<GivenFile> {
     const summary = "Failed to read the given file as a state or plan file";
     return { info, refusal: { severity: "error", summary, detail: `${error.message}.` } };
   }
+}
+
+/** An empty operand may be a variable that should have named a plan, so policies must not pass on the state instead. */
+async function showOperand(context: CommandContext, file: string | undefined, view: View): Promise<number> {
+  if (file) return showFile(context, file, view);
+  const isJson = view.format === "json";
+  if (file === "" || !view.mayCheckState || !(isJson || view.format === "text")) return showCurrentState(context, view);
+  const { judgeDeployed } = await import("../policies/judge-deployed.js");
+  return judgeDeployed({ ...context, printsDocument: isJson }, view.policyPaths, (found) =>
+    isJson ? showState(context, found.project, found.exists ? found.state : undefined, true) : 0,
+  );
 }
 
 async function showCurrentState(context: CommandContext, view: View): Promise<number> {

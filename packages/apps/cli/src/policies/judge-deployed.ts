@@ -1,21 +1,25 @@
-import { formatAbsResourceInstance, formatProvider, formatResource, isBuiltInProvider } from "@landform/addrs";
+import { formatAbsResourceInstance, formatProvider, formatResource, isBuiltInProvider, type Provider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, DiagnosticList, quoted, type SourceRange } from "@landform/diagnostics";
 import { createJudge, type ResourceSubject, type Subject } from "@landform/policy/hcl";
-import { judgeSubjects, resourceSubject } from "@landform/policy/hcl-check";
-import { embeddedVersion, type Policies, type Project, SchemaCatalog, shownState } from "@landform/project";
+import { judgeSubjects, resourceSubject, unmetRequirements } from "@landform/policy/hcl-check";
+import { embeddedVersion, hideKeysInDiagnostic, type Policies, type Project, SchemaCatalog, shownState } from "@landform/project";
 import { providerRequirements } from "@landform/installer";
 import { decodeObject, isObjectError, type State } from "@landform/state";
 import type { CommandContext } from "../command.js";
 import { loadPolicies } from "../operations/load-policies.js";
-import { readStateOnly } from "../read-state.js";
+import { type FoundState, readStateOnly } from "../read-state.js";
 import { report, reportError } from "../views/report.js";
 import { moduleSubject, providerSubject } from "./code-subjects.js";
 
 type Ranges = Map<string, SourceRange | undefined>;
 
-/** `show -policies` without a plan: judge each stored object as if it were created. The result is the exit code. */
-export async function judgeDeployed(context: CommandContext, paths: readonly string[]): Promise<number> {
+/** `show -policies` without a plan: judge each stored object as if it were created. `show` and this return exit codes. */
+export async function judgeDeployed(
+  context: CommandContext,
+  paths: readonly string[],
+  show: (found: FoundState) => Promise<number> | number,
+): Promise<number> {
   const policies = await loadPolicies(context, paths);
   if (policies === undefined) return 1;
   if (policies.programs.length > 0) {
@@ -31,15 +35,19 @@ export async function judgeDeployed(context: CommandContext, paths: readonly str
   const ranges: Ranges = new Map();
   const problems = new DiagnosticList();
   const resources = storedSubjects(shownState(state, project, schemas), { project, schemas, ranges, problems });
-  if (report(context, problems.items, options)) return 1;
-  const code = [...providerSubjects(project, state), ...moduleSubjects(project.root, ranges)];
+  const providers = providersOf(project, state);
+  const providerVersions = new Map(providers.flatMap(([each, version]) => (version ? [[formatProvider(each), version]] : [])));
+  problems.addAll(unmetRequirements(policies.hcl, { dialect: project.dialect, providerVersions }));
+  if (report(context, problems.items, options) || (await show(found)) !== 0) return 1;
+  const code = [...providers.map((each) => providerSubject(...each)), ...moduleSubjects(project.root, ranges)];
   const findings = judgeSubjects(policies.hcl, [...resources, ...code], resources, {
     rangeOf: (address) => ranges.get(address),
     countsUnknown: false,
-  });
+  }).map((finding) => hideKeysInDiagnostic(finding, project));
   const hasFailed = report(context, [...findings, ...undecided(policies, code, resources)], options);
   const objects = `${resources.length} stored ${resources.length === 1 ? "object" : "objects"}`;
-  context.terminal.out(`Checked ${objects}. ${hasFailed ? "The policies deny this state." : "No policy denies."}\n`);
+  const { out, err } = context.terminal;
+  (context.printsDocument ? err : out)(`Checked ${objects}. ${hasFailed ? "The policies deny this state." : "No policy denies."}\n`);
   return hasFailed ? 1 : 0;
 }
 
@@ -75,12 +83,12 @@ function storedSubjects(state: State, { project, schemas, ranges, problems }: Re
   return subjects;
 }
 
-function providerSubjects(project: Project, state: State): readonly Subject[] {
+function providersOf(project: Project, state: State): readonly (readonly [Provider, version: string | undefined])[] {
   return [...providerRequirements(project.root, state).values()]
     .filter(({ provider }) => !isBuiltInProvider(provider))
     .map((each) => {
       const locked = project.lockFile.get(formatProvider(each.provider));
-      return providerSubject(each.provider, locked?.version ?? embeddedVersion(project, each));
+      return [each.provider, locked?.version ?? embeddedVersion(project, each)];
     });
 }
 

@@ -1,7 +1,9 @@
 // Turns verdicts into diagnostics: one for each rule, however many objects break it.
 import path from "node:path";
 import { type Diagnostic, quoted, type SourceRange } from "@landform/diagnostics";
+import { createSecretMasker } from "@landform/plan";
 import { createJudge, type ResourceSubject, type Subject, type Verdict } from "../hcl/index.js";
+import { credentialsIn } from "../mask-findings.js";
 import type { HclPolicies } from "./load-sets.js";
 import { keyOfSubject } from "./plan-picture.js";
 
@@ -34,7 +36,11 @@ export function judgeSubjects(
   { countsUnknown = true, ...places }: JudgeOptions = {},
 ): readonly Diagnostic[] {
   const verdicts = verdictsOf(sets, subjects, resources);
-  return [...findingsOf(verdicts, places), ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
+  const { maskMessage } = createSecretMasker(
+    subjects.flatMap((subject) => (subject.kind === "module" ? credentialsIn(subject.source) : [])),
+  );
+  const findings = findingsOf(verdicts, places).map((each) => ({ ...each, detail: maskMessage(each.detail) }));
+  return [...findings, ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
 }
 
 export const denies = ({ outcome, level }: Verdict): boolean =>

@@ -13,7 +13,7 @@ import type { HclPolicies } from "./load-sets.js";
 /** One error for each provider of the plan whose version some policies are not written for. */
 export function unmetRequirements(
   sets: readonly HclPolicies[],
-  { dialect, providerVersions }: PlanToCheck,
+  { dialect, providerVersions }: Pick<PlanToCheck, "dialect" | "providerVersions">,
 ): readonly Diagnostic[] {
   const errors = new Map<string, Diagnostic>();
   for (const { source, version: wanted, range } of sets.flatMap(({ set }) => set.requiredProviders)) {
