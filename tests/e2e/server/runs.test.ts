@@ -367,7 +367,9 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     await expect(server.api("PUT", `${path}/a`, `${policy}}`)).rejects.toThrow("in line 11");
     await server.api("PUT", `${path}/a?input.level=mandatory`, policy);
     await server.api("PUT", `${path}/a`, `${policy}\n`);
-    expect(await server.api("GET", path)).toMatchObject([{ attributes: { kind: "hcl", inputs: { level: "mandatory" } } }]);
+    expect(await server.api("GET", path)).toMatchObject([
+      { attributes: { kind: "hcl", inputs: { level: "mandatory" } } },
+    ]);
     const workspace = await server.workspace({}, "hcl");
     const lowering = { key: "TFPOLICY_INPUT_level", value: "advisory", category: "env" };
     await server.api("POST", `/workspaces/${workspace.id}/vars`, resource(lowering));

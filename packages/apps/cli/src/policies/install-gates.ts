@@ -19,13 +19,15 @@ export async function installGates(
   flags: { readonly policies: readonly string[]; readonly "from-module": string },
 ): Promise<InstallGates | undefined> {
   if (flags["from-module"] !== "") {
-    const detail = 'Policies cannot check the source of -from-module. Copy the module first, then run "init -policies".';
+    const detail =
+      'Policies cannot check the source of -from-module. Copy the module first, then run "init -policies".';
     return void reportError(context, "Invalid init options", detail);
   }
   const policies = await loadPolicies(context, flags.policies);
   if (policies === undefined) return undefined;
   if (policies.hcl.length === 0) {
-    const detail = "Only .policy.hcl files can check a download. Pass TypeScript policies and scanners to plan and apply.";
+    const detail =
+      "Only .policy.hcl files can check a download. Pass TypeScript policies and scanners to plan and apply.";
     return void reportError(context, "No policies for init", detail);
   }
   const judge = (subject: Subject, range?: SourceRange): readonly Diagnostic[] =>

@@ -1,10 +1,23 @@
-import { formatAbsResourceInstance, formatProvider, formatResource, isBuiltInProvider, type Provider } from "@landform/addrs";
+import {
+  formatAbsResourceInstance,
+  formatProvider,
+  formatResource,
+  isBuiltInProvider,
+  type Provider,
+} from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, DiagnosticList, quoted, type SourceRange } from "@landform/diagnostics";
+import { providerRequirements } from "@landform/installer";
 import { createJudge, type ResourceSubject, type Subject } from "@landform/policy/hcl";
 import { judgeSubjects, resourceSubject, unmetRequirements } from "@landform/policy/hcl-check";
-import { embeddedVersion, hideKeysInDiagnostic, type Policies, type Project, SchemaCatalog, shownState } from "@landform/project";
-import { providerRequirements } from "@landform/installer";
+import {
+  embeddedVersion,
+  hideKeysInDiagnostic,
+  type Policies,
+  type Project,
+  SchemaCatalog,
+  shownState,
+} from "@landform/project";
 import { decodeObject, isObjectError, type State } from "@landform/state";
 import type { CommandContext } from "../command.js";
 import { loadPolicies } from "../operations/load-policies.js";
@@ -36,7 +49,9 @@ export async function judgeDeployed(
   const problems = new DiagnosticList();
   const resources = storedSubjects(shownState(state, project, schemas), { project, schemas, ranges, problems });
   const providers = providersOf(project, state);
-  const providerVersions = new Map(providers.flatMap(([each, version]) => (version ? [[formatProvider(each), version]] : [])));
+  const providerVersions = new Map(
+    providers.flatMap(([each, version]) => (version ? [[formatProvider(each), version]] : [])),
+  );
   problems.addAll(unmetRequirements(policies.hcl, { dialect: project.dialect, providerVersions }));
   if (report(context, problems.items, options) || (await show(found)) !== 0) return 1;
   const code = [...providers.map((each) => providerSubject(...each)), ...moduleSubjects(project.root, ranges)];
@@ -47,7 +62,9 @@ export async function judgeDeployed(
   const hasFailed = report(context, [...findings, ...undecided(policies, code, resources)], options);
   const objects = `${resources.length} stored ${resources.length === 1 ? "object" : "objects"}`;
   const { out, err } = context.terminal;
-  (context.printsDocument ? err : out)(`Checked ${objects}. ${hasFailed ? "The policies deny this state." : "No policy denies."}\n`);
+  (context.printsDocument ? err : out)(
+    `Checked ${objects}. ${hasFailed ? "The policies deny this state." : "No policy denies."}\n`,
+  );
   return hasFailed ? 1 : 0;
 }
 

@@ -20,7 +20,11 @@ export async function testPolicies(
 ): Promise<number> {
   const other = given.find((name) => name !== "policies" && name !== "filter");
   if (other !== undefined)
-    return reportError(context, `Unsupported option -${other}`, '"test -policies" takes only -filter. Remove the option.');
+    return reportError(
+      context,
+      `Unsupported option -${other}`,
+      '"test -policies" takes only -filter. Remove the option.',
+    );
   const files: NamedText[] = [];
   for (const directory of directories) {
     const found = await readPolicyFiles(directory);
@@ -36,7 +40,11 @@ export async function testPolicies(
   }
   const tests = all.filter(({ filename }) => chosen.length === 0 || chosen.includes(filename));
   if (tests.length === 0)
-    return reportError(context, "No tests were found", "Write a .policytest.hcl file in the directory of the policies.");
+    return reportError(
+      context,
+      "No tests were found",
+      "Write a .policytest.hcl file in the directory of the policies.",
+    );
   const sources = sourceLookup(new Map(files.map(({ filename, text }) => [filename, text])));
   const policies = files.filter((file) => !isTest(file));
   let [passed, failed] = [0, 0];

@@ -27,7 +27,7 @@ export const policyRoutes: readonly Route[] = [
     const { database, organization, token, http } = request;
     const name = param(request, "name");
     const earlier = (await listPolicies(database, organization)).find((each) => each.name === name);
-    const given = Object.entries(http.req.query()).map(([key, value]) => [inputName(key), value] as const);
+    const given = Object.entries(http.req.query()).map(([key, value = ""]) => [inputName(key), value] as const);
     const policy = await checkedPolicy({ name, source: decodeText(body), given, kept: earlier?.inputs ?? {} });
     await savePolicy(database, organization, { ...policy, updatedBy: token.name });
     return sendNothing(request);

@@ -33,11 +33,7 @@ export async function savePolicy(store: Store, organization: string, policy: Omi
   await store.query
     .insertInto("policies")
     .values({ organization, name, ...content })
-    .onConflict((conflict) =>
-      conflict
-        .columns(["organization", "name"])
-        .doUpdateSet({ ...content, updatedAt: now }),
-    )
+    .onConflict((conflict) => conflict.columns(["organization", "name"]).doUpdateSet({ ...content, updatedAt: now }))
     .execute();
 }
 

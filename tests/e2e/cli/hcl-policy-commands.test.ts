@@ -2,8 +2,9 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { read } from "../manual/repository.js";
-import { sandbox } from "../support/sandbox.js";
+import { read } from "../../manual/repository.js";
+import { gitRepository, moduleRegistry } from "../../support/module-releases.js";
+import { sandbox } from "../../support/sandbox.js";
 
 const examples = read("docs/guides/policies.md").matchAll(/```hcl\n# (\S+)\n(.*?)```/gs);
 const guide = Object.fromEntries(Array.from(examples, ([, name, code]) => [name, code]));
@@ -55,17 +56,20 @@ it("checks what is deployed, in one root and in all", async () => {
   const echoed = await show("closed", "-policies=../echo");
   expect(echoed.code).toBe(1);
   expect(echoed.stderr).not.toContain("hunter2");
-  expect(await show("open", "-policies=../code")).toMatchObject({ code: 1, stderr: expect.stringContaining("scripted") });
+  expect(await show("open", "-policies=../code")).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("scripted"),
+  });
   expect((await show("open", "-policy=../policies")).stderr).toContain("only for a saved plan");
   expect((await show("open", "-policies=../policies", "")).stderr).toContain("only for a saved plan");
 });
 
 it("refuses a module before its download, and a provider before it is selected", async () => {
   const box = sandbox({
-    "remote/main.tf": 'module "m" {\n  source = "git::file:///missing/repository"\n}\n',
+    "remote/main.tf": 'module "m" {\n  source = "git::file:///missing/repository?sshkey=hunter2-hunter2"\n}\n',
     "local/main.tf": 'module "m" {\n  source = "./m"\n}\nresource "random_id" "a" {\n  byte_length = 1\n}\n',
     "local/m/main.tf": "",
-    "modules/a.policy.hcl": rule('module_policy "*"', 'meta.source == "./m"'),
+    "modules/a.policy.hcl": rule('module_policy "*"', 'meta.source == "./m"', "Not allowed. ${meta.source}"),
     "providers/a.policy.hcl": rule('provider_policy "random"', 'meta.version == "0.0.1"'),
     "later/a.policy.hcl": rule('provider_policy "random"', 'attrs.region == "a"'),
   });
@@ -73,9 +77,30 @@ it("refuses a module before its download, and a provider before it is selected",
   const denied = { code: 1, stderr: expect.stringContaining("Not allowed.") };
   const remote = await init("remote", "modules");
   expect(remote).toMatchObject(denied);
+  expect(remote.stderr).not.toContain("hunter2");
   expect(remote.stdout).not.toContain("Downloading");
   expect(await init("local", "providers")).toMatchObject(denied);
-  expect(existsSync(path.join(box.path, "local/.terraform.lock.hcl"))).toBe(false);
+  expect(existsSync(path.join(box.directory, "local/.terraform.lock.hcl"))).toBe(false);
   expect(await init("local", "modules")).toMatchObject({ code: 0 });
   expect(await init("local", "later")).toMatchObject({ code: 0 });
+});
+
+it("checks the version that a registry offers, and one that is installed already", async () => {
+  const repository = gitRepository();
+  repository.release("v1.0.0", { "main.tf": "" });
+  const registry = await moduleRegistry({ net: { "1.0.0": `${repository.source}?ref=v1.0.0` } });
+  const box = sandbox({
+    "cli.tfrc": registry.hostBlocks,
+    "main.tf": 'module "net" {\n  source = "acme/net/cloud"\n}\n',
+    "old/a.policy.hcl": rule('module_policy "*"', 'meta.version == "1.0.0"'),
+    "new/a.policy.hcl": rule('module_policy "*"', 'meta.version == "2.0.0"'),
+  });
+  const env = { TF_CLI_CONFIG_FILE: path.join(box.directory, "cli.tfrc") };
+  const init = (policies: string) => box.run(["init", `-policies=${policies}`], { env });
+  const denied = { code: 1, stderr: expect.stringContaining("Not allowed.") };
+  expect(await init("new")).toMatchObject(denied);
+  expect(existsSync(path.join(box.directory, ".terraform/modules/net"))).toBe(false);
+  expect(await init("old")).toMatchObject({ code: 0 });
+  expect(await init("new")).toMatchObject(denied);
+  expect(await init("old")).toMatchObject({ code: 0, stdout: expect.not.stringContaining("Downloading") });
 });
