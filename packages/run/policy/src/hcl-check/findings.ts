@@ -128,8 +128,7 @@ export function unknownCount(verdicts: readonly Verdict[], when: string): readon
   const unknown = verdicts.filter(({ outcome }) => outcome === "unknown");
   const [first] = unknown;
   if (first === undefined) return [];
-  const verb = unknown.length === 1 ? "depends" : "depend";
-  const summary = `Policy checks: ${unknown.length} of ${verdicts.length} ${verb} on values that are ${when}.`;
+  const summary = `Policy checks: ${unknown.length} of ${verdicts.length} must wait for values that are ${when}.`;
   return [information(summary, first.policy, "")];
 }
 

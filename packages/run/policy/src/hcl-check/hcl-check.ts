@@ -43,7 +43,7 @@ export class HclCheck {
     const own = verdictsOf(this.#sets, [...providers, ...picture.modules, ...picture.planned], picture.resources);
     const verdicts = [...own, ...this.#judgeCarried(picture, own)];
     this.#unknown = verdicts.filter(({ outcome }) => outcome === "unknown");
-    const when = "known only during the apply, and will be made then";
+    const when = "known only during the apply";
     return [...findingsOf(verdicts, this.#places), ...unknownCount(verdicts, when)];
   }
 
