@@ -1,7 +1,6 @@
 import { compareVersions, parseConstraints, parseVersion, satisfies } from "@landform/addrs";
 import {
   argumentError,
-  asList,
   asString,
   bool,
   boolValue,
@@ -37,11 +36,11 @@ import {
 import { compilePattern, firstMatch, functionTable } from "@landform/lang";
 import { problem } from "./decode.js";
 import { getResources } from "./get-resources.js";
-import { KeyIndex, shortestIndexed } from "./key-index.js";
+import { KeyIndex, plainElements, shortestIndexed } from "./key-index.js";
 import { narrowLoop, narrowLoopName } from "./loop-joins.js";
 
-/** Policies mean the same whichever release the configuration is written for. */
-export const dialect: Dialect = "terraform";
+/** The first release with policies. They mean the same whichever release the configuration is written for. */
+export const dialect: Dialect = "terraform-1.17";
 
 const standard = functionTable({ dialect, baseDirectory: ".", now: Date.now });
 
@@ -178,13 +177,13 @@ const indexedContains: CtyFunction | undefined = plainContains && {
   ...plainContains,
   call(args, type) {
     const [list, wanted] = args;
-    const elements = list?.kind === "known" && Array.isArray(list.raw) ? asList(list) : [];
+    const elements = plainElements(list) ?? [];
     if (list === undefined || wanted?.kind !== "known" || elements.length < shortestIndexed) {
       return plainContains.call(args, type);
     }
-    const index = listIndexes.getOrInsertComputed(list, () => new KeyIndex(elements));
+    const index = listIndexes.getOrInsertComputed(list, () => new KeyIndex(elements.map((element) => [element])));
     if (index.has(wanted)) return boolValue(true);
-    const found = index.select(wanted, (position) => valuesEqual(wanted, elements[position] ?? wanted));
+    const found = index.select([wanted], (position) => valuesEqual(wanted, elements[position] ?? wanted));
     if (found !== undefined) return boolValue(found.length > 0);
     return wanted.type === string ? unknownValue(bool) : plainContains.call(args, type);
   },

@@ -48,13 +48,13 @@ function searchIn(objects: readonly Value[]): Search {
   const results = new Map<string, Value>();
   const indexes = new Map<string, KeyIndex>();
   const indexOf = (name: string): KeyIndex =>
-    indexes.getOrInsertComputed(name, () => new KeyIndex(objects.map((object) => plainAttribute(object, name))));
+    indexes.getOrInsertComputed(name, () => new KeyIndex(objects.map((object) => [plainAttribute(object, name)])));
   const search = (filter: Value): Value => {
     const entries = [...asMap(filter)];
     const [name, wanted] =
       entries.find(([, value]) => value.kind === "known" && value.type === string) ?? entries[0] ?? [];
     if (name === undefined || wanted === undefined) return tupleValue(objects);
-    const found = indexOf(name).select(wanted, (position) => hasAll(objects[position] ?? dynamicNull, filter));
+    const found = indexOf(name).select([wanted], (position) => hasAll(objects[position] ?? dynamicNull, filter));
     return found === undefined ? dynamicUnknown : tupleValue(found.flatMap((position) => objects[position] ?? []));
   };
   return (filter) => {

@@ -1,22 +1,25 @@
-import { asNumber, formatNumber, isMarked, type Value } from "@landform/cty";
+import { asList, asNumber, formatNumber, isMarked, type Value } from "@landform/cty";
 import { addToGroup } from "@landform/diagnostics";
 
 /** Shorter lists are searched as fast without an index. */
 export const shortestIndexed = 8;
 
-/** Finds the positions whose key may equal a value, so that a join does not compare each object with all others. */
+/** Each position has some keys, or `undefined` if they cannot be told. */
+export type Keys = readonly Value[] | undefined;
+
+/** Finds the positions that may have a key, so that a join does not compare each object with all others. */
 export class KeyIndex {
   readonly #count: number;
   readonly #byText = new Map<string, number[]>();
-  /** Positions whose key has no text. They are candidates for any value. */
+  /** Positions with a key that has no text. They are candidates for any value. */
   readonly #others: number[] = [];
 
-  constructor(keys: readonly (Value | undefined)[]) {
-    this.#count = keys.length;
-    for (const [position, key] of keys.entries()) {
-      const text = key === undefined ? undefined : keyText(key);
-      if (text === undefined) this.#others.push(position);
-      else addToGroup(this.#byText, text, position);
+  constructor(positions: readonly Keys[]) {
+    this.#count = positions.length;
+    for (const [position, keys] of positions.entries()) {
+      const texts = textsOf(keys);
+      if (texts === undefined) this.#others.push(position);
+      else for (const text of texts) addToGroup(this.#byText, text, position);
     }
   }
 
@@ -25,25 +28,35 @@ export class KeyIndex {
     return this.#byText.has(keyText(wanted) ?? "");
   }
 
-  /** The candidates that pass `test`, in order. `undefined` as soon as `test` cannot tell for one. */
-  select(wanted: Value, test: (position: number) => boolean | undefined): readonly number[] | undefined {
-    const found: number[] = [];
-    for (const position of this.#candidates(keyText(wanted))) {
+  /** The candidates for any of `wanted` that pass `test`, in order. `undefined` as soon as `test` cannot tell for one. */
+  select(wanted: Keys, test: (position: number) => boolean | undefined): readonly number[] | undefined {
+    const found = new Set<number>();
+    for (const position of this.#candidates(textsOf(wanted))) {
       const passes = test(position);
       if (passes === undefined) return undefined;
-      if (passes) found.push(position);
+      if (passes) found.add(position);
     }
-    return found.sort((a, b) => a - b);
+    return [...found].sort((a, b) => a - b);
   }
 
-  *#candidates(text: string | undefined): Generator<number> {
-    if (text === undefined) {
+  *#candidates(texts: readonly string[] | undefined): Generator<number> {
+    if (texts === undefined) {
       for (let position = 0; position < this.#count; position++) yield position;
     } else {
       yield* this.#others;
-      yield* this.#byText.get(text) ?? [];
+      for (const text of texts) yield* this.#byText.get(text) ?? [];
     }
   }
+}
+
+function textsOf(keys: Keys): readonly string[] | undefined {
+  const texts = keys?.map(keyText);
+  return texts?.every((text) => text !== undefined) === true ? texts : undefined;
+}
+
+/** The elements of a known list, set or tuple without marks of its own. */
+export function plainElements(value: Value | undefined): Keys {
+  return value?.kind === "known" && Array.isArray(value.raw) && !isMarked(value) ? asList(value) : undefined;
 }
 
 /** Equal for equal values. Only nulls and known primitives without marks have one. */

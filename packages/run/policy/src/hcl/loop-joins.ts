@@ -1,17 +1,9 @@
 // Policies join objects with `[for rule in local.rules : rule if rule.group == attrs.id]`. Run for each object, that takes
 // quadratic time. So such a loop gets its collection through a function that drops, by an index, the elements for which the
-// comparison is false. The loop itself stays as it is, and gives the same result.
+// comparison is false. The loop itself stays as it is, and gives the same result. Only if it is unknown anyway,
+// an error in another element waits until the values are known.
 
-import {
-  asList,
-  type CtyFunction,
-  dynamic,
-  dynamicNull,
-  dynamicUnknown,
-  isMarked,
-  tupleValue,
-  type Value,
-} from "@landform/cty";
+import { type CtyFunction, dynamic, dynamicNull, dynamicUnknown, tupleValue, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import {
   type Expression,
@@ -23,15 +15,21 @@ import {
   traversalsIn,
   walkExpressions,
 } from "@landform/hcl";
-import { KeyIndex, shortestIndexed } from "./key-index.js";
+import { KeyIndex, type Keys, plainElements, shortestIndexed } from "./key-index.js";
+
+/** An operand of `==`, or an argument of `core::contains`. */
+interface Side {
+  readonly expression: Expression;
+  readonly isList: boolean;
+}
 
 interface Join {
   readonly valueName: string;
   readonly condition: Expression;
   /** The side of the comparison that reads only the element. */
-  readonly key: Expression;
+  readonly key: Side;
   /** The side that does not read it. */
-  readonly wanted: Expression;
+  readonly wanted: Side;
   readonly indexes: WeakMap<Value, KeyIndex>;
 }
 
@@ -62,7 +60,7 @@ export function indexLoops(expression: Expression): void {
 
 function joinOf({ keyName, valueName, condition }: ForExpression): Join | undefined {
   if (keyName !== undefined || condition === undefined) return undefined;
-  const rootsIn = (side: Expression): readonly string[] => traversalsIn(side).map(({ root }) => root);
+  const rootsIn = (side: Side): readonly string[] => traversalsIn(side.expression).map(({ root }) => root);
   const found = comparisonsIn(condition).filter(([key, wanted]) => {
     const roots = rootsIn(key);
     return roots.length > 0 && roots.every((root) => root === valueName) && !rootsIn(wanted).includes(valueName);
@@ -74,15 +72,25 @@ function joinOf({ keyName, valueName, condition }: ForExpression): Join | undefi
     : { valueName, condition, key, wanted, indexes: new WeakMap() };
 }
 
-/** The sides, in both orders, of each `==` that makes `condition` false by being false. */
-function comparisonsIn(condition: Expression): readonly (readonly [Expression, Expression])[] {
-  const found: [Expression, Expression][] = [];
+/** The sides, in both orders, of each comparison that makes `condition` false by being false. */
+function comparisonsIn(condition: Expression): readonly (readonly [Side, Side])[] {
+  const found: [Side, Side][] = [];
+  const add = (left: Expression, right: Expression, isList: boolean): void => {
+    const [a, b] = [
+      { expression: left, isList },
+      { expression: right, isList: false },
+    ];
+    found.push([a, b], [b, a]);
+  };
   const parts = [condition];
   for (const part of parts) {
     if (part.kind === "parentheses") parts.push(part.inner);
-    if (part.kind === "call" && part.name === "core::try" && !part.expandLast) parts.push(...part.args.slice(0, 1));
     if (part.kind === "binary" && part.operator === "&&") parts.push(part.left, part.right);
-    if (part.kind === "binary" && part.operator === "==") found.push([part.left, part.right], [part.right, part.left]);
+    if (part.kind === "binary" && part.operator === "==") add(part.left, part.right, false);
+    if (part.kind !== "call" || part.expandLast) continue;
+    const [first, second] = part.args;
+    if (part.name === "core::try" && first !== undefined) parts.push(first);
+    if (part.name === "core::contains" && first !== undefined && second !== undefined) add(first, second, true);
   }
   return found;
 }
@@ -98,27 +106,29 @@ export const narrowLoop: CtyFunction = {
   call([collection = dynamicNull, closure = dynamicNull]) {
     const { expression, scope } = expressionClosureOf(closure);
     const join = joins.get(expression);
-    const isLong =
-      collection.kind === "known" && Array.isArray(collection.raw) && collection.raw.length >= shortestIndexed;
-    return join === undefined || scope === undefined || !isLong || isMarked(collection)
-      ? collection
-      : narrow(collection, join, scope);
+    const elements = plainElements(collection) ?? [];
+    if (join === undefined || scope === undefined || elements.length < shortestIndexed) return collection;
+    return narrow(collection, elements, join, scope);
   },
 };
 
-function narrow(collection: Value, join: Join, scope: Scope): Value {
-  const wanted = valueIn(join.wanted, scope);
-  if (wanted === undefined) return collection;
-  const elements = asList(collection);
+function narrow(collection: Value, elements: readonly Value[], join: Join, scope: Scope): Value {
   const scopeOf = (value: Value): Scope => ({ parent: scope, variables: new Map([[join.valueName, value]]) });
-  const keys = (): KeyIndex => new KeyIndex(elements.map((element) => valueIn(join.key, scopeOf(element))));
+  const index = join.indexes.getOrInsertComputed(
+    collection,
+    () => new KeyIndex(elements.map((element) => keysIn(join.key, scopeOf(element)))),
+  );
   // One unknown condition makes the whole loop unknown. All other candidates are left to the loop.
-  const found = join.indexes
-    .getOrInsertComputed(collection, keys)
-    .select(wanted, (position) =>
-      valueIn(join.condition, scopeOf(elements[position] ?? dynamicNull))?.kind === "unknown" ? undefined : true,
-    );
+  const found = index.select(keysIn(join.wanted, scope), (position) => {
+    const condition = valueIn(join.condition, scopeOf(elements[position] ?? dynamicNull));
+    return condition?.kind === "unknown" ? undefined : true;
+  });
   return found === undefined ? dynamicUnknown : tupleValue(found.flatMap((position) => elements[position] ?? []));
+}
+
+function keysIn({ expression, isList }: Side, scope: Scope): Keys {
+  const value = valueIn(expression, scope);
+  return isList || value === undefined ? plainElements(value) : [value];
 }
 
 /** `undefined` after an error, which the loop reports. */
