@@ -20,14 +20,16 @@ export const policyRoutes: readonly Route[] = [
       }),
     ),
   ),
-  route(`PUT ${path}/:name`, "manage-policies", wholeOrganization, async (request) => {
+  route(`PUT ${path}/:name?input.*`, "manage-policies", wholeOrganization, async (request) => {
     const body = await readBody(request);
     const problem = encodingProblem(body);
     if (problem !== undefined) throw refusal(problem);
     const { database, organization, token, http } = request;
     const name = param(request, "name");
     const earlier = (await listPolicies(database, organization)).find((each) => each.name === name);
-    const given = Object.entries(http.req.query()).map(([key, value = ""]) => [inputName(key), value] as const);
+    const given = Object.entries(http.req.query())
+      .filter(([key]) => key.startsWith("input."))
+      .map(([key, value = ""]) => [key.slice("input.".length), value] as const);
     const policy = await checkedPolicy({ name, source: decodeText(body), given, kept: earlier?.inputs ?? {} });
     await savePolicy(database, organization, { ...policy, updatedBy: token.name });
     return sendNothing(request);
@@ -37,9 +39,3 @@ export const policyRoutes: readonly Route[] = [
     return sendNothing(request);
   }),
 ];
-
-/** A misspelled parameter would leave a rule at its default level. */
-function inputName(parameter: string): string {
-  if (parameter.startsWith("input.")) return parameter.slice("input.".length);
-  throw refusal(`the parameter ${JSON.stringify(parameter)} is unknown. Set an input with input.NAME=VALUE`);
-}
