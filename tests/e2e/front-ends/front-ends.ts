@@ -225,7 +225,15 @@ function serverJobs(world: World): FrontEnd {
       secrets: [],
       secretVariables: [],
       secretOutputs,
-      policies: policy ? [{ name: "given", source: readFileSync(policy, "utf8") }] : [],
+      policies: policy
+        ? [
+            {
+              name: "given",
+              kind: policy.endsWith(".hcl") ? "hcl" : "typescript",
+              source: readFileSync(policy, "utf8"),
+            },
+          ]
+        : [],
       credentials: {},
     };
     rmSync(directory, { recursive: true, force: true });

@@ -16,3 +16,15 @@ it.skipIf(!hasConftest)("runs conftest with the rules of the base branch (needs 
   expect(repo.comment(weakening).body).toContain("Denied by a policy");
   expect((await repo.plan(repo.open(root("a", object("y", "1"))))).result).toBe(true);
 });
+
+it("takes policies in HCL from the base branch, and lists their objects in the comment", async () => {
+  const requiring = (condition: string) => ({
+    ".landform/policies/a.policy.hcl": `resource_policy "terraform_data" "r" {\nenforce { condition = ${condition} }\n}`,
+  });
+  const repo = repository({ ...root("a"), ...requiring("false") });
+  const weakening = repo.open({ ...root("a", object("x", "1"), object("y", "1")), ...requiring("true") });
+  expect((await repo.plan(weakening)).result).toBe(false);
+  expect(repo.comment(weakening).body).toMatch(
+    /Denied by a policy.*- `terraform_data\.x \(main\.tf:\d+\)`\n +- `terraform_data\.y .*`a\.policy\.hcl`, line 2/s,
+  );
+});
