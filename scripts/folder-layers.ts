@@ -160,7 +160,7 @@ export const folderLayers: Readonly<Record<string, FolderLayers>> = {
       ["views"],
       ["*"],
       ["operations", "init", "lint", "login", "service"],
-      ["remote", "all-roots", "unit"],
+      ["policies", "remote", "all-roots", "unit"],
       ["commands"],
       ["completion", "dispatch.ts"],
       ["groups", "main.ts"],
