@@ -22,7 +22,7 @@ import { flag } from "@landform/system";
 import { declaredFlagNames } from "../arguments/request-flags.js";
 import type { Command } from "../command.js";
 import { laterRounds, repeatedCreatesRisk } from "../operations/approval.js";
-import { loadPolicies, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
+import { loadPolicies, policiesOption, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
 import { openApplyView } from "../views/with-status.js";
@@ -109,6 +109,7 @@ export const plan = rootsCommand({
     { flag: "-explain", text: "After the plan, explain the cause of each change, also across roots." },
     ...formatOptions,
     policyOption,
+    policiesOption,
   ],
   flags: {
     ...policyFlag,
@@ -159,6 +160,7 @@ function applyCommand(name: "apply" | "destroy"): Command {
       ...(name === "apply" ? [eachOption, outDirOption] : []),
       ...formatOptions.slice(0, 1),
       policyOption,
+      policiesOption,
     ],
     flags: { ...policyFlag, ...ownPlanFlags, "auto-approve": flag.bool(), summary: flag.bool() },
     runs: "apply",

@@ -29,7 +29,7 @@ import type { Command, CommandContext } from "../command.js";
 import { followingSavedSecrets } from "../follow-secrets.js";
 import { watchInterrupts } from "../interrupts.js";
 import { approvalPrompt } from "../operations/approval.js";
-import { loadPolicies, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
+import { loadPolicies, policiesOption, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { type RunJob, runJob, runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
@@ -57,6 +57,7 @@ const applyOptions = [
   { flag: "-auto-approve", text: "Skip the approval prompt." },
   summaryOption,
   policyOption,
+  policiesOption,
   jsonLogOption,
   ...runHelp("apply"),
 ];

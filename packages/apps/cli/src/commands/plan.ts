@@ -7,7 +7,7 @@ import { planArguments } from "../arguments/plan-arguments.js";
 import { runFlags, runHelp } from "../arguments/run-flags.js";
 import type { Command } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
-import { policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
+import { policiesOption, policyFlag, policyOption, policyPathsOf } from "../operations/load-policies.js";
 import { runWithNewPlan } from "../operations/run-command.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { showsText } from "../views/output-mode.js";
@@ -55,6 +55,7 @@ export const plan: Command = withDifferences({
         text: "Plan again whenever a file changes, reusing what has been read. Takes no lock, and the plan cannot be saved.",
       },
       policyOption,
+      policiesOption,
       jsonLogOption,
       ...runHelp("plan"),
     ],

@@ -13,8 +13,10 @@ export function policyPathsOf({ policy, policies }: FlagValues<typeof policyFlag
 
 export const policyOption: OptionHelp = {
   flag: "-policy=FILE_OR_DIR",
-  text: "Check the plan with these HCL or TypeScript policies, and fail if one denies it. Can be repeated. Also -policies.",
+  text: "Check the plan with these HCL or TypeScript policies, and fail if one denies it. Can be repeated.",
 };
+
+export const policiesOption: OptionHelp = { flag: "-policies=DIR", text: "Terraform's name for -policy." };
 
 /** The policies that `-policy` names. Undefined after an error has been shown. */
 export async function loadPolicies(context: ViewContext, paths: readonly string[]): Promise<Policies | undefined> {
