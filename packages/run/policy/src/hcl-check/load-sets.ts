@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { readFile } from "node:fs/promises";
 import { DiagnosticList, type DiagnosticSink, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { ProcessEnvironment } from "@landform/system";
@@ -43,7 +44,10 @@ async function readAll(filenames: readonly string[], diags: DiagnosticSink): Pro
   const files: NamedText[] = [];
   for (const filename of filenames) {
     try {
-      files.push({ filename, text: await readFile(filename, "utf8") });
+      const bytes = await readFile(filename);
+      const detail = `${quoted(filename)} is not valid UTF-8. Save it in that encoding.`;
+      if (isUtf8(bytes)) files.push({ filename, text: bytes.toString() });
+      else diags.add({ severity: "error", summary: "Failed to read policies", detail });
     } catch (error) {
       const detail = `${quoted(filename)} cannot be read: ${fileProblem(error, filename)}.`;
       diags.add({ severity: "error", summary: "Failed to read policies", detail });

@@ -187,6 +187,7 @@ describe("loading", () => {
     [{ "a.hcl": rule("true"), "b.ts": script }, "Invalid policy"],
     [{ "a.Policy.HCL": "", "b.ts": script }, "Invalid policy"],
     [{ "a.policy.hcl": "locals {}" }, "No policies found"],
+    [{ "a.policy.hcl": Buffer.from([0x23, 0xe9]) }, "Failed to read policies"],
     [{ "a.policytest.hcl": "" }, "No policies found"],
   ])("refuses %j", async (files, summary) => {
     expect(summaries((await opened(files)).diagnostics)).toEqual([summary]);
