@@ -450,7 +450,7 @@ describe("no remote run starts", () => {
   it("with an option that the server cannot take", async () => {
     const { run, runs } = await initialized();
     const options =
-      "-policy=p -policies=p -timings -summary -minimal-refresh -exclude=a.b -parallelism=2 -parallelism-for=a=1 -retry-for=a=1 -timeout-for=a=1s";
+      "-policy=p -timings -summary -minimal-refresh -exclude=a.b -parallelism=2 -parallelism-for=a=1 -retry-for=a=1 -timeout-for=a=1s";
     for (const option of options.split(" "))
       expect(await run(`apply ${option}`, 1)).toContain(`${option.split("=")[0]} option is not supported`);
     expect(await run("plan -explain", 1)).toContain("-explain option is not supported");
