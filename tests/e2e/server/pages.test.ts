@@ -358,7 +358,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (needs Postgr
 
     await admin.page.locator("summary").click();
     await admin.press("Edit");
-    await admin.submit("Save", { TypeScript: `${source}\n// ${hostile}` });
+    await admin.submit("Save", { "HCL or TypeScript": `${source}\n// ${hostile}` });
     expect(await stored()).toEqual([["any", `${source}\n// ${hostile}`]]);
     await admin.page.locator("summary").click();
     await admin.submit("Remove");
