@@ -357,6 +357,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     }
     resource_policy "terraform_data" "inputs" {
       enforcement_level = input.level
+      filter = meta.tfe_workspace.tags.env == "prod"
       enforce {
         condition = attrs.input != "public"
         error_message = "Nothing is public."
@@ -364,13 +365,15 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     }`;
     const path = "/organizations/hcl/policies";
     await expect(server.api("PUT", `${path}/a?input.levl=mandatory`, policy)).rejects.toThrow("has no input");
-    await expect(server.api("PUT", `${path}/a`, `${policy}}`)).rejects.toThrow("in line 11");
+    await expect(server.api("PUT", `${path}/a`, `${policy}}`)).rejects.toThrow("in line 12");
     await server.api("PUT", `${path}/a?input.level=mandatory`, policy);
     await server.api("PUT", `${path}/a`, `${policy}\n`);
     expect(await server.api("GET", path)).toMatchObject([
       { attributes: { kind: "hcl", inputs: { level: "mandatory" } } },
     ]);
     const workspace = await server.workspace({}, "hcl");
+    const tag = { type: "tag-bindings", attributes: { key: "env", value: "prod" } };
+    await server.api("PATCH", `/workspaces/${workspace.id}/tag-bindings`, { data: [tag] });
     const lowering = { key: "TFPOLICY_INPUT_level", value: "advisory", category: "env" };
     await server.api("POST", `/workspaces/${workspace.id}/vars`, resource(lowering));
     const main = 'resource "terraform_data" "a" { input = "public" }';

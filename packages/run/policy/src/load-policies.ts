@@ -27,6 +27,8 @@ export interface PolicyRuntime {
 export interface PolicyTexts {
   readonly files: readonly { readonly filename: string; readonly text: string }[];
   readonly inputs: Readonly<Record<string, string>>;
+  /** `meta.tfe_workspace.tags`. Without them, a policy that reads them is refused. */
+  readonly workspaceTags?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface LoadedPolicies {

@@ -37,7 +37,7 @@ async function checkedHcl({ name, source, given, kept }: Upload): Promise<Checke
   const { loadPolicySet } = await import("@landform/policy/hcl");
   const values = [...new Map([...Object.entries(kept), ...given])].filter(([, value]) => value !== "");
   const files = [{ filename: `${name}.policy.hcl`, text: source }];
-  const { set, diagnostics } = loadPolicySet(files, Object.fromEntries(values));
+  const { set, diagnostics } = loadPolicySet(files, Object.fromEntries(values), {});
   if (set === undefined) {
     const { summary, detail, subject } = diagnostics.find(({ severity }) => severity === "error") ?? {};
     throw refusal(`${summary}${subject ? ` in line ${subject.start.line}` : ""}. ${detail}`.replace(/[. ]+$/, ""));

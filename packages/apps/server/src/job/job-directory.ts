@@ -62,7 +62,7 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   const inferred = (isInferred || isUnpinned) && inputs.dialect && dialectNamed(inputs.dialect);
   const policies = task.policies.map(async ({ name, kind, source, inputs = {} }) =>
     kind === "hcl"
-      ? { files: [{ filename: `${name}.policy.hcl`, text: source }], inputs }
+      ? { files: [{ filename: `${name}.policy.hcl`, text: source }], inputs, workspaceTags: task.workspaceTags }
       : writeBelow(root, `policies/${name}.ts`, source),
   );
   const directory = path.join(work, "configuration", inputs.workingDirectory);

@@ -115,6 +115,8 @@ export interface Task {
     readonly kind?: "typescript" | "hcl";
     readonly inputs?: Readonly<Record<string, string>>;
   }[];
+  /** For policies in HCL: the workspace's tags, with those of its project. */
+  readonly workspaceTags?: Readonly<Record<string, string>>;
   /** The worker adds this and the next member, which belong to its machine. */
   readonly cliConfig?: string;
   /** The directory of the worker's provider cache, if it has one. */

@@ -26,9 +26,9 @@ export async function loadHclPolicies(
   const sets: HclPolicies[] = [];
   const all: NamedText[] = [];
   for (const source of sources) {
-    const { files, inputs } =
+    const { files, inputs, workspaceTags }: PolicyTexts =
       "files" in source ? source : { files: await readAll(source, diags), inputs: inputsFromEnvironment(env) };
-    const { set, diagnostics } = loadPolicySet(files, inputs);
+    const { set, diagnostics } = loadPolicySet(files, inputs, workspaceTags);
     all.push(...files);
     diags.addAll(diagnostics);
     if (set !== undefined) sets.push({ set, files });

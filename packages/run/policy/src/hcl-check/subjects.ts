@@ -1,22 +1,12 @@
 // What the policy language is told about an object, a provider and a module.
 import { type AbsResourceInstance, formatAbsResourceInstance, formatProvider, type Provider } from "@landform/addrs";
-import { mapValue, nullValue, objectValue, string, stringValue, type Value } from "@landform/cty";
+import { nullValue, string, stringValue, type Value } from "@landform/cty";
 import { type BlockSchema, markSensitive } from "@landform/schema";
 import type { ResourceSubject } from "../hcl/index.js";
 
 type Meta = Readonly<Record<string, Value>>;
 
 const textOrNull = (text: string | undefined): Value => (text === undefined ? nullValue(string) : stringValue(text));
-
-/** As in a workspace of HCP Terraform that has no tags. */
-const hostedMeta: Meta = {
-  tfe_workspace: objectValue({ tags: mapValue(string, {}) }),
-  tfe_stack: objectValue({
-    deployment_group: stringValue(""),
-    deployment_name: stringValue(""),
-    stack_name: stringValue(""),
-  }),
-};
 
 interface ResourceParts extends Pick<ResourceSubject, "operation" | "attrs" | "priorAttrs"> {
   readonly address: AbsResourceInstance;
@@ -34,7 +24,7 @@ export function resourceSubject(parts: ResourceParts): ResourceSubject {
     operation,
     attrs: attrs && schema ? markSensitive(attrs, schema) : attrs,
     priorAttrs: priorAttrs && schema ? markSensitive(priorAttrs, schema) : priorAttrs,
-    meta: { ...hostedMeta, module_path: stringValue(modulePath), provider_type: stringValue(provider.type) },
+    meta: { module_path: stringValue(modulePath), provider_type: stringValue(provider.type) },
   };
 }
 
@@ -46,7 +36,6 @@ interface ProviderParts {
 
 export function providerMeta(provider: Provider, { name, alias, version }: ProviderParts): Meta {
   return {
-    ...hostedMeta,
     name: stringValue(name),
     alias: textOrNull(alias),
     type: stringValue(provider.type),
@@ -57,5 +46,5 @@ export function providerMeta(provider: Provider, { name, alias, version }: Provi
 }
 
 export function moduleMeta(version: string | undefined): Meta {
-  return { ...hostedMeta, version: textOrNull(version) };
+  return { version: textOrNull(version) };
 }

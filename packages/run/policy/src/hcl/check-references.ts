@@ -3,20 +3,22 @@ import { didYouMean, type Expression, type Traversal, traversalsIn } from "@land
 import { problem } from "./decode.js";
 import { checkCall } from "./functions.js";
 import { inputsNamed, localsNamed, nameIn } from "./names.js";
-import type { Input, Local, Place, SharedNames } from "./policy-set.js";
+import type { Input, Local, Place, PolicySet, SharedNames } from "./policy-set.js";
 import { metaNames, subjectNames } from "./subject-values.js";
+
+type Names = SharedNames & Pick<PolicySet, "hostedMeta">;
 
 /** Far beyond real policies, and far below the stack's limit. */
 const longestChain = 200;
 
 /** Finds wrong names and cycles before anything is judged, so that no `core::try` or filter hides them. */
 export class ReferenceCheck {
-  readonly #names: SharedNames;
+  readonly #names: Names;
   readonly #diags: DiagnosticSink;
   readonly #reads = new Map<Local, ReadonlySet<string>>();
   readonly #open = new Set<Local>();
 
-  constructor(names: SharedNames, diags: DiagnosticSink) {
+  constructor(names: Names, diags: DiagnosticSink) {
     this.#names = names;
     this.#diags = diags;
   }
@@ -63,8 +65,11 @@ export class ReferenceCheck {
       this.#diags.add(problem("Invalid reference", detail, range));
       return [];
     }
-    if (root === "meta" && name !== undefined && !metaNames[kind].includes(name)) {
-      const detail = `In a ${kind} policy, meta has no "${name}". It has: ${metaNames[kind].join(", ")}.`;
+    const ofMeta = [...metaNames[kind], ...Object.keys(this.#names.hostedMeta)];
+    if (root === "meta" && name !== undefined && !ofMeta.includes(name)) {
+      const detail = ["tfe_stack", "tfe_workspace"].includes(name)
+        ? `meta.${name} is known only to policies that are uploaded to a landform server. Read an input instead.`
+        : `In a ${kind} policy, meta has no "${name}". It has: ${ofMeta.join(", ")}.`;
       this.#diags.add(problem("Invalid reference", detail, range));
     }
     return [root];

@@ -20,7 +20,7 @@ describe("a verdict", () => {
     ['core::semvercmp("1.2.0", "1.10.0") == -1 && core::semverconstraint("1.2.0", "~> 1.1")', "pass"],
     ['core::semverconstraint("new", "> 1")', "error"],
     ['core::type(attrs.name) == "string" && core::timecmp(core::timestamp(), "2020-01-01T00:00:00Z") == 1', "pass"],
-    ['meta.type == "box" && meta.operation == "create" && core::length(meta.tfe_workspace.tags) == 0', "pass"],
+    ['meta.type == "box" && meta.operation == "create"', "pass"],
   ])("of %s is %s", (condition, outcome) => {
     expect(outcomes(policyWith(condition), created("box", '{ name = "a", id = late, none = null }'))).toEqual([
       outcome,

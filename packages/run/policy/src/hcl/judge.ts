@@ -35,7 +35,7 @@ export function createJudge(
         (subject.kind !== "resource" || set.operations.get(policy)?.includes(subject.operation) === true),
     );
     if (policies.length === 0) return [];
-    const values = valuesOf(subject);
+    const values = valuesOf(subject, set);
     return policies.flatMap((policy) => verdictOf(policy, subject, scopes.ofPolicy(policy, values)) ?? []);
   };
 }

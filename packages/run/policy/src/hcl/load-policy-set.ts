@@ -6,16 +6,21 @@ import { operationsOf } from "./operations.js";
 import type { Input, Local, NamedText, PolicyBlock, PolicyFile, PolicySet } from "./policy-set.js";
 import { readPolicyFile } from "./read-policy-file.js";
 import { Scopes } from "./scopes.js";
+import { workspaceMeta } from "./subject-values.js";
 import type { Operation } from "./subjects.js";
 
-/** Read `files` as one set. `inputs` are texts as in environment variables; those that no file declares are ignored. */
+/**
+ * Read `files` as one set. `inputs` are texts as in environment variables; those that no file declares are ignored.
+ * Without the workspace's `tags`, a policy that reads them is an error.
+ */
 export function loadPolicySet(
   files: readonly NamedText[],
   inputs: Readonly<Record<string, string>> = {},
+  tags?: Readonly<Record<string, string>>,
 ): { readonly set: PolicySet | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const diags = new DiagnosticList();
   const read = files.map((file) => readPolicyFile(file, diags));
-  const set = diags.hasErrors ? undefined : joinFiles(read, new Map(Object.entries(inputs)), diags);
+  const set = diags.hasErrors ? undefined : joinFiles(read, new Map(Object.entries(inputs)), tags, diags);
   return { set, diagnostics: diags.items };
 }
 
@@ -23,17 +28,20 @@ export function loadPolicySet(
 export function joinFiles(
   files: readonly PolicyFile[],
   given: GivenInputs,
+  tags: Readonly<Record<string, string>> | undefined,
   diags: DiagnosticList,
 ): PolicySet | undefined {
   const policies = files.flatMap((file) => file.policies);
   const inputs = files.flatMap((file) => [...file.inputs.values()]);
   const topLocals = files.flatMap((file) => [...file.locals.values()]);
   const names = { sharedLocals: byName(topLocals), sharedInputs: byName(inputs) };
-  const check = new ReferenceCheck(names, diags);
+  const hostedMeta = tags === undefined ? {} : workspaceMeta(tags);
+  const check = new ReferenceCheck({ ...names, hostedMeta }, diags);
   const locals = [...topLocals, ...policies.flatMap((policy) => [...policy.locals.values()])];
   const set: PolicySet = {
     ...names,
     policies,
+    hostedMeta,
     inputs: new Map(
       [...names.sharedInputs].map(([name, all]) => [name, { sensitive: all.some((each) => each.sensitive) }]),
     ),

@@ -78,6 +78,8 @@ export interface PolicySet extends SharedNames {
   readonly policies: readonly PolicyBlock[];
   readonly inputs: ReadonlyMap<string, { readonly sensitive: boolean }>;
   readonly requiredProviders: readonly RequiredProvider[];
+  /** `meta.tfe_workspace` and `meta.tfe_stack`, where they are known. */
+  readonly hostedMeta: Readonly<Record<string, Value>>;
   readonly inputValues: ReadonlyMap<Input, Value>;
   /** Those that each resource policy judges, with the defaults. */
   readonly operations: ReadonlyMap<PolicyBlock, readonly Operation[]>;

@@ -79,7 +79,7 @@ function runCases(
 ): readonly PolicyTestCase[] {
   const resources = test.mocks.flatMap(({ subject }) => (subject.kind === "resource" ? [subject] : []));
   const judgeWith = (own: GivenInputs): ((subject: Subject) => Verdict[]) | undefined => {
-    const set = diags.hasErrors ? undefined : joinFiles(files, new Map([...given, ...test.inputs, ...own]), diags);
+    const set = diags.hasErrors ? undefined : joinFiles(files, new Map([...given, ...test.inputs, ...own]), {}, diags);
     return set === undefined ? undefined : createJudge(set, resources);
   };
   let commonJudge: ReturnType<typeof judgeWith>;

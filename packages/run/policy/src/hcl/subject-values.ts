@@ -9,6 +9,7 @@ import {
   stringValue,
   type Value,
 } from "@landform/cty";
+import type { PolicySet } from "./policy-set.js";
 import type { Subject } from "./subjects.js";
 
 type NamesByKind = Readonly<Record<Subject["kind"], readonly string[]>>;
@@ -20,25 +21,28 @@ export const subjectNames: NamesByKind = {
 };
 
 export const metaNames: NamesByKind = {
-  resource: ["module_path", "operation", "provider_type", "type", "tfe_stack", "tfe_workspace"],
-  provider: ["alias", "name", "namespace", "source", "type", "version", "tfe_stack", "tfe_workspace"],
-  module: ["address", "source", "version", "tfe_stack", "tfe_workspace"],
+  resource: ["module_path", "operation", "provider_type", "type"],
+  provider: ["alias", "name", "namespace", "source", "type", "version"],
+  module: ["address", "source", "version"],
 };
 
-const empty = stringValue("");
-const outsideHcp = {
-  tfe_stack: objectValue({ deployment_group: empty, deployment_name: empty, stack_name: empty }),
-  tfe_workspace: objectValue({ tags: mapValue(string, new Map()) }),
-};
+export function workspaceMeta(tags: Readonly<Record<string, string>>): PolicySet["hostedMeta"] {
+  const values = new Map(Object.entries(tags).map(([name, text]) => [name, stringValue(text)]));
+  const empty = stringValue("");
+  return {
+    tfe_stack: objectValue({ deployment_group: empty, deployment_name: empty, stack_name: empty }),
+    tfe_workspace: objectValue({ tags: mapValue(string, values) }),
+  };
+}
 
 /** The values of `subjectNames`. */
-export function valuesOf(subject: Subject): ReadonlyMap<string, Value> {
+export function valuesOf(subject: Subject, { hostedMeta }: PolicySet): ReadonlyMap<string, Value> {
   const absent = Object.fromEntries(metaNames[subject.kind].map((name) => [name, nullValue(string)]));
   const implied = Object.fromEntries(
     Object.entries(impliedMeta(subject)).map(([name, text]) => [name, stringValue(text)]),
   );
   const values = new Map<string, Value>([
-    ["meta", objectValue({ ...absent, ...outsideHcp, ...implied, ...subject.meta })],
+    ["meta", objectValue({ ...absent, ...hostedMeta, ...implied, ...subject.meta })],
   ]);
   if (subject.kind === "provider") values.set("attrs", subject.attrs ?? dynamicUnknown);
   if (subject.kind === "resource") {
