@@ -28,3 +28,12 @@ it("takes policies in HCL from the base branch, and lists their objects in the c
     /Denied by a policy.*- `terraform_data\.x \(main\.tf:\d+\)`\n +- `terraform_data\.y .*`a\.policy\.hcl`, line 2/s,
   );
 });
+
+it("lets no variable of the job lower the level of a committed policy", async () => {
+  const policy = `input "level" {\ntype = string\ndefault = "mandatory"\n}
+    resource_policy "terraform_data" "r" {\nenforcement_level = input.level\nenforce { condition = false }\n}`;
+  const repo = repository({ ...root("a"), ".landform/policies/a.policy.hcl": policy });
+  const pull = repo.open(root("a", object("x", "1")));
+  expect((await repo.plan(pull, { env: { TFPOLICY_INPUT_level: "advisory" } })).result).toBe(false);
+  expect(repo.comment(pull).body).toContain("Job sets an input of a policy");
+});

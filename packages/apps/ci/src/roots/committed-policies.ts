@@ -57,6 +57,8 @@ export async function withCommittedPolicies<T>(
     const files = [...committed.map(inCopy), ...outside];
     const { value, diagnostics } = await openPolicies(files, env, (file) => used.add(file));
     run.report(undefined, diagnostics, value.withSources());
+    const refusal = jobInputRefusal(job, value, standard.map(inCopy));
+    if (refusal !== undefined) return otherwise(refusal);
     if (!hasErrors(diagnostics)) return work({ ...value, used });
     const detail =
       "The log shows why. They come from the base branch, and can import installed packages only if the pull request leaves those as they are. Correct the policies or change the packages in a pull request that plans no changes.";
@@ -89,10 +91,23 @@ export async function checkProposedPolicies(job: CiJob): Promise<void> {
   const files = [...new Set([...standard.filter((each) => existsSync(each)), ...given])];
   if (files.length === 0) return;
   const { value, diagnostics } = await openPolicies(files, job.env);
+  const refusal = jobInputRefusal(job, value, standard);
+  if (refusal !== undefined) throw refusal;
   if (!hasErrors(diagnostics)) return;
   job.run.report(undefined, diagnostics, value.withSources());
   const detail = "After the merge, nothing could be applied. The log shows why.";
   throw new CiFailure("Policies of the pull request cannot be loaded", detail);
+}
+
+/** A pull request can edit the pipeline's variables. To ignore one would be no safer, since it may raise a rule's level. */
+function jobInputRefusal({ env }: CiJob, { hcl }: Policies, standard: readonly string[]): CiFailure | undefined {
+  const variable = hcl
+    .filter(({ files }) => files.some(({ filename }) => standard.some((each) => filename.startsWith(each + path.sep))))
+    .flatMap(({ set }) => Array.from(set.inputs.keys(), (name) => `TFPOLICY_INPUT_${name}`))
+    .find((name) => env[name] !== undefined);
+  if (variable === undefined) return undefined;
+  const detail = `${variable} sets an input of the policies in ${standardDirectory}, which would let a pull request weaken them. Unset it, and commit the value as the input's default.`;
+  return new CiFailure("Job sets an input of a policy", detail);
 }
 
 function policyPaths({ policies, checkout: { top, directory } }: CiJob) {
