@@ -37,3 +37,14 @@ it("lets no variable of the job lower the level of a committed policy", async ()
   expect((await repo.plan(pull, { env: { TFPOLICY_INPUT_level: "advisory" } })).result).toBe(false);
   expect(repo.comment(pull).body).toContain("Job sets an input of a policy");
 });
+
+it("shows the count of waiting checks and a policy's message as notes", async () => {
+  const policy = `resource_policy "terraform_data" "r" {\nenforce {\ncondition = attrs.id != ""\ninfo_message = "Seen."\n}\n}`;
+  const repo = repository({ ...root("a"), ".landform/policies/a.policy.hcl": policy });
+  const pull = repo.open(root("a", object("x", "1")));
+  expect((await repo.plan(pull)).result).toBe(true);
+  const { body } = repo.comment(pull);
+  expect(body).toMatch(/\*\*Note[^\n]*Policy checks: 1 of 1/);
+  expect(body).toContain("Seen.");
+  expect(body).not.toContain("Warning");
+});

@@ -11,7 +11,7 @@ export interface SummaryPart {
   readonly rank: number;
 }
 
-export const ranks = { total: 0, headline: 1, title: 2, error: 3, destructive: 4, warning: 5, other: 6 };
+export const ranks = { total: 0, headline: 1, title: 2, error: 3, destructive: 4, warning: 5, note: 5, other: 6 };
 
 /** Diffs that are collapsed together. */
 export interface Fold {

@@ -108,7 +108,8 @@ export function findingText(
   const items = keepsLines ? detail.split(/\n+(?=\S)/).map(sentenceWithCode) : [prose(detail)];
   const sources = inputs.flatMap((text) => text.split(/\n(?=\S)/)).map(sentenceWithCode);
   const lines = [place, ...items, ...sources].filter((line) => line !== "").map((line) => `\n  - ${line}`);
-  return `- **${severity === "error" ? "Error" : "Warning"}${plans && ` in ${plans}`}:** ${prose(summary)}${lines.join("")}`;
+  const label = { error: "Error", warning: "Warning", note: "Note" }[severity];
+  return `- **${label}${plans && ` in ${plans}`}:** ${prose(summary)}${lines.join("")}`;
 }
 
 /** A sentence, and the indented lines below it as a nested list. */

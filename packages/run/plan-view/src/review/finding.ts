@@ -1,6 +1,6 @@
 /** A diagnostic as text without control characters. Parts that it lacks are empty. */
 export interface Finding {
-  readonly severity: "error" | "warning";
+  readonly severity: "error" | "warning" | "note";
   readonly summary: string;
   readonly detail: string;
   /** The indented lines of `detail` are lists and commands, which must not run together. */

@@ -13,14 +13,14 @@ function hasList({ extra, detail }: Diagnostic): boolean {
 }
 
 function findingOf(diagnostic: Diagnostic): Finding {
-  const { severity, summary, detail, address = "", subject, inputs } = diagnostic;
+  const { severity, summary, detail, address = "", subject, inputs, extra } = diagnostic;
   // The summary of a backend or a provider can have several paragraphs.
   const [first = "", ...rest] = summary.trim().split(/\n\s*\n/);
   return {
-    severity,
+    severity: extra?.kind === "policy" && extra.isInformation ? "note" : severity,
     summary: escapeLine(first.replaceAll(/ *\n\s*/g, " ")),
     detail: escapeMessage([...rest, detail].join("\n\n")).trim(),
-    ...((isLossReport(diagnostic) || diagnostic.extra?.kind === "unconfirmedObjects" || hasList(diagnostic)) && {
+    ...((isLossReport(diagnostic) || extra?.kind === "unconfirmedObjects" || hasList(diagnostic)) && {
       keepsLines: true,
     }),
     ...(inputs && { inputs: [inputLines(inputs).map(escapeLine).join("\n")] }),

@@ -132,7 +132,7 @@ function filled(phrases: readonly string[]): readonly string[] {
 }
 
 function findingLines(finding: Summary["findings"][number], { style, width }: SummaryOptions): readonly string[] {
-  const label = finding.severity === "error" ? style.red("Error:") : style.yellow("Warning:");
+  const label = { error: style.red("Error:"), warning: style.yellow("Warning:"), note: "Note:" }[finding.severity];
   const place = [listed(finding.addresses), finding.location].filter((part) => part !== "").join(" at ");
   const inputs = (finding.inputs ?? []).flatMap((text) => text.split("\n"));
   const body = [place, ...wrapParagraphs(finding.detail, width - 5).split("\n"), ...inputs].filter(

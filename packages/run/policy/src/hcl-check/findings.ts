@@ -64,7 +64,7 @@ const titles = {
   denial: "Denied by policy",
   warning: "Warning from policy",
   failure: "Error in policy",
-  note: "Note from policy",
+  note: "Message from policy",
 };
 
 export function findingsOf(verdicts: readonly Verdict[], places: Places): readonly Diagnostic[] {

@@ -23,7 +23,7 @@ export function findingView(
   return html(
     "div",
     { class: `finding ${severity}` },
-    html("b", {}, severity === "error" ? "Error" : "Warning"),
+    html("b", {}, { error: "Error", warning: "Warning", note: "Note" }[severity]),
     html("strong", {}, summary),
     place,
     location && html("code", { class: "location" }, location),
