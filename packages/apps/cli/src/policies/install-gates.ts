@@ -31,7 +31,7 @@ export async function installGates(
     return void reportError(context, "No policies for init", detail);
   }
   const judge = (subject: Subject, range?: SourceRange): readonly Diagnostic[] =>
-    judgeSubjects(policies.hcl, [subject], undefined, { rangeOf: () => range, countsUnknown: false });
+    judgeSubjects(policies.hcl, [subject], undefined, { rangeOf: () => range });
   return {
     moduleGate: ({ path, call }, version) => {
       const source = call.source ?? (call.sourceAddress ? formatModuleSource(call.sourceAddress) : "");

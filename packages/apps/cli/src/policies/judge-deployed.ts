@@ -57,7 +57,6 @@ export async function judgeDeployed(
   const code = [...providers.map((each) => providerSubject(...each)), ...moduleSubjects(project.root, ranges)];
   const findings = judgeSubjects(policies.hcl, [...resources, ...code], resources, {
     rangeOf: (address) => ranges.get(address),
-    countsUnknown: false,
   }).map((finding) => hideKeysInDiagnostic(finding, project));
   const hasFailed = report(context, [...findings, ...undecided(policies, code, resources)], options);
   const objects = `${resources.length} stored ${resources.length === 1 ? "object" : "objects"}`;

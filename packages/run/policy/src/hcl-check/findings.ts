@@ -19,13 +19,9 @@ const mostListed = 100;
 export function verdictsOf(
   sets: readonly HclPolicies[],
   subjects: readonly Subject[],
-  resources: readonly ResourceSubject[] | undefined,
+  resources: Iterable<ResourceSubject> | undefined,
 ): readonly Verdict[] {
   return subjects.length === 0 ? [] : sets.flatMap(({ set }) => subjects.flatMap(createJudge(set, resources)));
-}
-
-interface JudgeOptions extends Places {
-  readonly countsUnknown?: boolean;
 }
 
 /** The findings about subjects that no apply follows. `resources` is undefined if they are not known yet. */
@@ -33,14 +29,13 @@ export function judgeSubjects(
   sets: readonly HclPolicies[],
   subjects: readonly Subject[],
   resources: readonly ResourceSubject[] | undefined,
-  { countsUnknown = true, ...places }: JudgeOptions = {},
+  places: Places,
 ): readonly Diagnostic[] {
   const verdicts = verdictsOf(sets, subjects, resources);
   const { maskMessage } = createSecretMasker(
     subjects.flatMap((subject) => (subject.kind === "module" ? credentialsIn(subject.source) : [])),
   );
-  const findings = findingsOf(verdicts, places).map((each) => ({ ...each, detail: maskMessage(each.detail) }));
-  return [...findings, ...(countsUnknown ? unknownCount(verdicts, "not known") : [])];
+  return findingsOf(verdicts, places).map((each) => ({ ...each, detail: maskMessage(each.detail) }));
 }
 
 export const denies = ({ outcome, level }: Verdict): boolean =>

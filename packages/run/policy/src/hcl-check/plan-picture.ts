@@ -36,23 +36,22 @@ export class PlanPicture {
   readonly #input: PolicyInput;
   /** The objects that exist after the apply, by address. */
   readonly #objects = new Map<string, ResourceSubject>();
-  /** They are judged in a later round, but joins must not take them for missing. */
-  readonly #deferred: ResourceSubject[] = [];
 
   constructor(subject: PlanToCheck, input: PolicyInput) {
     this.#plan = subject;
     this.#input = input;
     const { changes, deferred } = subject.plan;
     for (const each of changes) if (each.address.resource.mode === "managed") this.#addChange(each);
-    for (const { change: each } of deferred)
+    // Deferred objects are judged in a later round, but joins must not take them for missing.
+    for (const [index, { change: each }] of deferred.entries())
       if (each.address.resource.mode === "managed" && each.change.after.kind !== "null")
-        this.#deferred.push(this.#subjectOf(each, "no-op"));
+        this.#objects.set(`deferred ${index}`, this.#subjectOf(each, "no-op"));
     this.#addUnplanned([...changes, ...deferred.map(({ change }) => change)]);
   }
 
-  /** What `core::getresources` searches. */
-  get resources(): readonly ResourceSubject[] {
-    return [...this.#objects.values(), ...this.#deferred];
+  /** What `core::getresources` searches. No copy, since each change of an apply asks for it. */
+  get resources(): Iterable<ResourceSubject> {
+    return { [Symbol.iterator]: () => this.#objects.values() };
   }
 
   object(address: string): ResourceSubject | undefined {

@@ -15,20 +15,21 @@ import {
   valuesEqual,
   withoutMarksDeep,
 } from "@landform/cty";
-import { groupBy } from "@landform/diagnostics";
 import { KeyIndex, keyText } from "./key-index.js";
 import type { ResourceSubject } from "./subjects.js";
 
 type Search = (filter: Value) => Value;
 
 /** `core::getresources` over the objects that exist after the run. It is unknown while one of them may or may not match. */
-export function getResources(resources: readonly ResourceSubject[] | undefined): CtyFunction {
-  const byType = groupBy(resources?.filter(({ operation }) => operation !== "delete") ?? [], ({ type }) => type);
+export function getResources(resources: Iterable<ResourceSubject> | undefined): CtyFunction {
   const searches = new Map<string, Search>();
   const searchOf = (type: string): Search =>
-    searches.getOrInsertComputed(type, () =>
-      searchIn((byType.get(type) ?? []).map(({ attrs }) => attrs ?? dynamicUnknown)),
-    );
+    searches.getOrInsertComputed(type, () => {
+      const objects: Value[] = [];
+      for (const each of resources ?? [])
+        if (each.type === type && each.operation !== "delete") objects.push(each.attrs ?? dynamicUnknown);
+      return searchIn(objects);
+    });
   return {
     description: "The objects of a resource type whose attributes match a filter.",
     parameters: [{ name: "resource_type", type: string }],

@@ -1,5 +1,7 @@
 import { asMap, type KnownValue } from "@landform/cty";
 import { describe, expect, it } from "vitest";
+import { createJudge } from "./judge.js";
+import { loadPolicySet } from "./load-policy-set.js";
 import type { ResourceSubject } from "./subjects.js";
 import { created, policyWith, verdictsOf } from "./testing.js";
 
@@ -10,6 +12,22 @@ const conditions = [
   "core::contains([attrs.id, attrs.id], lid.box)",
   "core::contains([lid.box], attrs.id)",
 ];
+
+it("reads the other objects only for a policy that searches them", () => {
+  const readsFor = (condition: string) => {
+    let reads = 0;
+    const resources = {
+      *[Symbol.iterator]() {
+        reads++;
+        yield created("lid", "{}");
+      },
+    };
+    const { set } = loadPolicySet([{ filename: "a.policy.hcl", text: policyWith(condition) }]);
+    if (set) [created("box", "{}"), created("box", "{}")].flatMap(createJudge(set, resources));
+    return reads;
+  };
+  expect([readsFor("true"), readsFor(`core::length(${lids}) == 1`)]).toEqual([0, 1]);
+});
 
 describe("a join", () => {
   it.each([

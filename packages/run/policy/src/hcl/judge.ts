@@ -22,7 +22,7 @@ const defaultRegistry = /^registry\.(terraform\.io|opentofu\.org)\//;
  */
 export function createJudge(
   set: PolicySet,
-  resources: readonly ResourceSubject[] | undefined,
+  resources: Iterable<ResourceSubject> | undefined,
 ): (subject: Subject) => Verdict[] {
   const scopes = new Scopes(set, resources);
   const matching = new Map<string, readonly PolicyBlock[]>();

@@ -17,7 +17,7 @@ export class Scopes {
   readonly #functions: FunctionTable;
   readonly #shared: Computed = new Map();
 
-  constructor(set: PolicySet, resources: readonly ResourceSubject[] | undefined) {
+  constructor(set: PolicySet, resources: Iterable<ResourceSubject> | undefined) {
     this.#set = set;
     this.#functions = policyFunctions(getResources(resources));
   }
