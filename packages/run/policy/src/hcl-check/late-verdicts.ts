@@ -36,6 +36,8 @@ export class LateVerdicts implements ApplyCheck {
   readonly #outstanding: Set<string>;
   /** Reported at the end, so that many objects are one finding. */
   readonly #held: Verdict[] = [];
+  /** The providers that the apply has configured, by address. A verdict on one may still wait for an object. */
+  readonly #configured = new Map<string, Subject[]>();
   #credit = 0;
   /** After `finish`: the verdicts that wait for deferred changes. */
   leftOver: readonly Verdict[] = [];
@@ -58,9 +60,11 @@ export class LateVerdicts implements ApplyCheck {
     if (step.kind === "change") return this.#stopping(address, this.#beforeChange(address, value));
     if (step.kind !== "provider" || !this.#open.has(address)) return [];
     // The instances of a provider block share an address, so its verdicts stay open.
-    const verdicts = this.#judge(this.#plan.picture.providers({ address, value }));
-    this.#held.push(...verdicts.filter((verdict) => verdict.outcome !== "unknown" && !denies(verdict)));
-    return this.#stopping(address, verdicts.filter(denies));
+    const subjects = this.#plan.picture.providers({ address, value });
+    const denials = this.#judge(subjects).filter(denies);
+    const configured = this.#configured.getOrInsert(address, []);
+    if (denials.length === 0) configured.push(...subjects);
+    return this.#stopping(address, denials);
   }
 
   applied(instance: AbsResourceInstance, value: Value): void {
@@ -75,7 +79,15 @@ export class LateVerdicts implements ApplyCheck {
   async finish(): Promise<readonly Diagnostic[]> {
     const { places, masked, hasDeferrals } = this.#plan;
     const keys = [...this.#open.keys()].filter((key) => !this.#outstanding.has(key));
-    const verdicts = this.#judge(this.#subjects(keys));
+    const unused = keys.flatMap((key) => {
+      const subject = this.#open.get(key)?.[0]?.subject;
+      return subject?.kind === "provider" && !this.#configured.has(key) ? subject : [];
+    });
+    const verdicts = [
+      ...this.#judge([...this.#subjects(keys), ...[...this.#configured.values()].flat()]),
+      // The arguments of a provider that is not configured never become known.
+      ...this.#judge(unused).filter(({ outcome }) => outcome !== "unknown"),
+    ];
     const note = "This was found only after the changes had been made. They are recorded in the state.";
     const open = verdicts.filter(({ outcome }) => outcome === "unknown");
     const isComplete = this.#outstanding.size === 0;

@@ -167,6 +167,19 @@ describe("an apply", () => {
     },
   );
 
+  it("judges a provider whose rule waits for an object", async () => {
+    const searching = 'core::alltrue([for each in core::getresources("terraform_data") : each.id == "x"])';
+    const policy = rule(searching, "", "No.", 'provider_policy "*" "r"');
+    const { findings } = await applied(`provider "terraform" {}\n${object("a")}`, policy);
+    expect(summaries(findings)).toEqual(['Denied by policy "provider_policy.*.r"']);
+  });
+
+  it("hides a secret that the plan did not know", async () => {
+    const config = object("a") + object("b", 'input = sensitive("hunter-${terraform_data.a.id}")');
+    const { findings } = await applied(config, rule(short, "", "${attrs.input}"));
+    expect(findings).toMatchObject([{ detail: expect.stringMatching(/^\(sensitive value\)\n/) }]);
+  });
+
   it("does not deny an object whose partner has yet to be created", async () => {
     expect(await applied(pair, joined('each.triggers_replace == "open"'))).toEqual({ findings: [], objects: both });
   });
