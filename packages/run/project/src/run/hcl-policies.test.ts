@@ -83,6 +83,12 @@ describe("a plan", () => {
     expect(found).toMatchObject([{ severity: "error", address: "module.m", subject: { start: { line: 2 } } }]);
   });
 
+  it("knows the version of an embedded provider that has no lock", async () => {
+    const policy = rule('core::semverconstraint(meta.version, "< 1.0.0")', "", "No.", 'provider_policy "random" "r"');
+    const found = await planned('resource "random_pet" "a" {}', policy);
+    expect(summaries(found)).toEqual(['Denied by policy "provider_policy.random.r"']);
+  });
+
   it("counts a replacement as a deletion and a creation, and leaves unchanged objects alone", async () => {
     const project = await open({ files: { "main.tf": object("a") + object("b") } });
     await project.apply();

@@ -4,6 +4,7 @@ import { Limiter } from "@landform/dag";
 import { hasErrors, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { languageOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
+import { providerRequirements } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
 import type { LoadedPolicies, PlanCheck, PlanToCheck, PolicyTexts } from "@landform/policy/check";
@@ -12,6 +13,7 @@ import { mergeEnvironments, type ProcessEnvironment } from "@landform/system";
 import type { Loader } from "@landform/typescript-loader";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
+import { embeddedVersion } from "../providers/embedded-locks.js";
 import type { PlanReviewer, PlanToReview } from "./review-plan.js";
 
 /** A policy, the path of a file or directory with policies, or the texts of `.policy.hcl` files. */
@@ -132,8 +134,11 @@ async function planToCheck({ project, plan }: PlanToReview): Promise<PlanToCheck
     pureOnly: true,
   });
   const schemasOf: PlanToCheck["schemasOf"] = (provider) => schemas.get(provider);
-  const providerVersions = new Map(
-    Array.from(project.lockFile.values(), ({ provider, version }) => [formatProvider(provider), version]),
-  );
+  const providerVersions = new Map<string, string>();
+  for (const each of providerRequirements(root, plan.priorState).values()) {
+    const name = formatProvider(each.provider);
+    const version = project.lockFile.get(name)?.version ?? embeddedVersion(project, each);
+    if (version !== undefined) providerVersions.set(name, version);
+  }
   return { plan, root, directory, workspace, dialect, functions, providers: schemas.all, schemasOf, providerVersions };
 }
