@@ -87,7 +87,11 @@ export async function buildTask(store: Store, claim: Claim, jobTimeoutMs: number
     secretVariables: sensitive.flatMap(inputsSetBy),
     secretOutputs: await sharedSecretOutputs(store, workspace),
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
-    workspaceTags: { ...Object.fromEntries(workspace.tagNames.map((name) => [name, ""])), ...project.tags, ...workspace.tags },
+    workspaceTags: {
+      ...Object.fromEntries(workspace.tagNames.map((name) => [name, ""])),
+      ...project.tags,
+      ...workspace.tags,
+    },
     sshKey,
     knownHosts: (await listKnownHosts(store, workspace.organization)).map(({ value }) => value),
     gitRelay: forgeUrl === undefined ? undefined : { forgeUrl, url: `${origin}/git/`, token },

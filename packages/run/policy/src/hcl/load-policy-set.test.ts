@@ -20,7 +20,10 @@ describe("loading policies", () => {
     [policyWith("local.a", 'operations = ["create"]\nlocals { a = prior_attrs.a }'), "reads prior_attrs"],
     [policyWith("core::try(local.a, true)"), "local.a is not declared"],
     [policyWith("input.a"), "input.a is not declared"],
-    [policyWith("false", 'filter = core::try(meta.tfe_workspace.tags.env, "") == "prod"'), "meta.tfe_workspace is known only"],
+    [
+      policyWith("false", 'filter = core::try(meta.tfe_workspace.tags.env, "") == "prod"'),
+      "meta.tfe_workspace is known only",
+    ],
     [policyWith('meta["tfe_stack"].deployment_name != "prod"'), "meta.tfe_stack is known only"],
     [policyWith("var.a"), 'no "var"'],
     [policyWith('meta.colour == ""'), 'no "colour"'],
