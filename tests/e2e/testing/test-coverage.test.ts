@@ -39,13 +39,22 @@ Coverage: 3 of 5 parts reached (60%)
     });
   });
 
-  it("keeps the exit code of failed tests, and still writes the report", async () => {
-    const failing =
-      'run "r" {\n  assert {\n    condition = terraform_data.app.input == ""\n    error_message = "No."\n  }\n}\n';
-    const box = sandbox({ "main.tf": main, "a.tftest.hcl": failing });
+  const failing =
+    'run "r" {\n  assert {\n    condition = terraform_data.app.input == ""\n    error_message = "No."\n  }\n}\n';
+
+  it("counts only the runs that passed, keeps the exit code, and still writes the report", async () => {
+    const box = sandbox({ "main.tf": main, "a.tftest.hcl": failing + files["tests/closed.tftest.hcl"] });
     const { code, stdout } = await box.run(["test", "-coverage-report=new/lcov.info"]);
-    expect([code, stdout]).toEqual([1, expect.stringContaining("Coverage: 2 of 5")]);
+    expect(code).toBe(1);
+    expect(stdout).toContain("Coverage: 2 of 5 parts reached (40%)\nOnly the runs that passed are counted.\n");
+    expect(stdout).toContain("the true side was never chosen");
     expect(box.read("new/lcov.info")).toContain("BRH:2\n");
+  });
+
+  it("ends with its JSON message although no run has passed", async () => {
+    const { stdout } = await sandbox({ "main.tf": main, "a.tftest.hcl": failing }).run(["test", "-json", "-coverage"]);
+    const last = JSON.parse(stdout.trim().split("\n").at(-1) ?? "");
+    expect(last).toMatchObject({ type: "test_coverage", test_coverage: { reached: 0, total: 5 } });
   });
 
   it("is one further JSON message, without values", async () => {

@@ -162,14 +162,15 @@ async function runTests(
     report(context, diagnostics, { sources: lookup });
     if (result === undefined || hasErrors(diagnostics)) return 1;
     view.conclude(result);
-    const isCoverageLost = (await coverage?.conclude()) === false;
+    const hasFailures = result.status === "fail" || result.status === "error";
+    const isCoverageLost = (await coverage?.conclude(hasFailures)) === false;
     if (values["junit-xml"] !== "") {
       const stop = { isInterrupted: interrupts.graceful.aborted, productName: context.dialect.productName };
       const problem = await saveReport(values["junit-xml"], junit.text(result.files, stop));
       if (problem !== undefined && report(context, [problem])) return 1;
     }
     if (isCoverageLost) return 1;
-    return result.status === "fail" || result.status === "error" || interrupts.graceful.aborted || isRefused ? 1 : 0;
+    return hasFailures || interrupts.graceful.aborted || isRefused ? 1 : 0;
   } finally {
     interrupts.dispose();
   }

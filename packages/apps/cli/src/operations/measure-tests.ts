@@ -18,7 +18,7 @@ import { showCoverage } from "../views/show-coverage.js";
 export interface TestCoverage {
   readonly recorder: CoverageRecorder;
   /** Show the coverage and write the report. False if that could not be written, which was reported. */
-  conclude(): Promise<boolean>;
+  conclude(hasFailures: boolean): Promise<boolean>;
 }
 
 export interface ReportFiles {
@@ -35,9 +35,9 @@ export async function measureTests(
 ): Promise<TestCoverage | "refused"> {
   if (reportFile !== undefined && !(await mayWrite(context, reportFile, junitFile))) return "refused";
   const recorder = new CoverageRecorder();
-  const conclude = async (): Promise<boolean> => {
+  const conclude = async (hasFailures: boolean): Promise<boolean> => {
     const coverage = measureCoverage(project, tests, recorder);
-    showCoverage(context, coverage);
+    showCoverage(context, coverage, hasFailures);
     if (reportFile === undefined) return true;
     const text = reportText(coverage, reportFile, context);
     return tryReport(context, reportFile, async (file) => {

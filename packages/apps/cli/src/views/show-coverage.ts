@@ -4,8 +4,8 @@ import { type Coverage, type CoveredPart, countParts, type PartCount, partsBy } 
 import { showsText } from "./output-mode.js";
 import type { ViewContext } from "./view-context.js";
 
-/** Show a figure for each directory, and the outermost parts that no run has reached. */
-export function showCoverage(context: ViewContext, coverage: Coverage): void {
+/** Show a figure for each directory, and the outermost parts that no passing run has reached. */
+export function showCoverage(context: ViewContext, coverage: Coverage, hasFailures: boolean): void {
   context.jsonLog?.line(coverageLine(coverage));
   if (!showsText(context)) return;
   const directories = byDirectory(coverage).flatMap(({ directory, parts }) => [
@@ -13,7 +13,8 @@ export function showCoverage(context: ViewContext, coverage: Coverage): void {
     ...parts.filter(({ isOutermostMiss }) => isOutermostMiss).map((part) => `    ${missText(part)}`),
   ]);
   const unmeasured = coverage.unmeasured.length === 0 ? [] : [`Not measured: ${coverage.unmeasured.join(", ")}`];
-  const lines = [heading(coverage), ...directories, ...unmeasured];
+  const caveat = hasFailures ? ["Only the runs that passed are counted."] : [];
+  const lines = [heading(coverage), ...caveat, ...directories, ...unmeasured];
   context.terminal.out(`\n${lines.map(escapeLine).join("\n")}\n`);
 }
 

@@ -12,6 +12,7 @@ import { plan } from "../operations/plan.js";
 import { validate } from "../operations/validate.js";
 import { type Assertions, checkAssertions } from "./check-assertions.js";
 import { expectedAmong, isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
+import { HeldRecorder } from "./held-recorder.js";
 import type { RunOutputs } from "./resolve-run.js";
 import type { SharedProviders } from "./shared-providers.js";
 import type { SharedWork } from "./shared-work.js";
@@ -57,6 +58,16 @@ interface PreparedRun extends RunInput {
 
 /** Plan, apply unless the run only plans, and check what came of it. `onPlan` is told what is about to be applied. */
 export async function runTest(input: RunInput, onPlan: (plan: Plan) => void): Promise<RunOutcome> {
+  const { recorder } = input.context;
+  if (recorder === undefined) return prepareAndRun(input, onPlan);
+  // Coverage counts only the runs that pass.
+  const held = new HeldRecorder();
+  const outcome = await prepareAndRun({ ...input, context: { ...input.context, recorder: held } }, onPlan);
+  if (outcome.result.status === "pass") held.passOn(recorder);
+  return outcome;
+}
+
+async function prepareAndRun(input: RunInput, onPlan: (plan: Plan) => void): Promise<RunOutcome> {
   const diags = new DiagnosticList();
   const ofFile = new DiagnosticList();
   const prepared = prepare(

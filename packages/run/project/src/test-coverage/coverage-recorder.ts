@@ -3,7 +3,7 @@ import type { SourceRange } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import type { PartKind, Recorder } from "@landform/hcl";
 
-/** Collects the parts that any run has reached, by their place: the calls and copies of one module add up. */
+/** Collects the parts that any passing run has reached, by their place: the calls and copies of one module add up. */
 export class CoverageRecorder implements Recorder {
   readonly #reached = new Set<string>();
   /** A loop tells of the same range for each element, and a key is costly to make. */

@@ -78,7 +78,7 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
   readonly runParallelism?: number;
   /** Failed assertions show both operands and the referenced values besides their difference. */
   readonly verbose?: boolean | undefined;
-  /** Learns what the runs reach. */
+  /** Learns what the runs that pass have reached. */
   readonly recorder?: Recorder | undefined;
   readonly onEvent?: (event: TestEvent) => void;
 }
