@@ -140,7 +140,7 @@ function updateParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
   );
   const shown = all
     .toSorted((a, b) => b.things[0].urgency - a.things[0].urgency || b.names.length - a.names.length)
-    .slice(0, mostUpdates);
+    .slice(0, all.length > mostUpdates + 2 ? mostUpdates : undefined);
   const lines = Array.from(
     Map.groupBy(shown, ({ things: [{ sources }] }) => sources),
     ([sources, members]) => {

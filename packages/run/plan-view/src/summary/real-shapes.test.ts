@@ -6,6 +6,7 @@ import { buildPageData } from "../html/build-page-data.js";
 import { renderMarkdown } from "../markdown/render-markdown.js";
 import { renderSharedChanges } from "../markdown/render-shared-changes.js";
 import { renderSummary } from "./render-summary.js";
+import { listed } from "./summarize.js";
 
 const block = (attributes, blocks = {}) => ({
   attributes: new Map(Object.entries(attributes)),
@@ -148,4 +149,25 @@ it("names an import among many updates, and counts those that a comment leaves o
 it("gives the page's list the condition of a replacement", () => {
   const plan = planOf({ ...edit(1, 2), actions: ["delete", "create"], condition: "only if v changes" });
   expect(buildPageData(plan).changes[0].condition).toBe("only if v changes");
+});
+
+it.each([
+  [13, 13, undefined],
+  [14, 11, "and 3 more in 3 blocks"],
+])("does not cut %i creations to hide only two", (count, shown, rest) => {
+  const [plan] = planOf(
+    ...Array.from({ length: count }, (_, at) => ({
+      address: `a.b${at}`,
+      actions: ["create"],
+      before: null,
+      after: {},
+    })),
+  );
+  for (const [at, change] of plan.details.document.resource_changes.entries()) change.name = `b${at}`;
+  const text = renderSummary([plan], { style: plain, width: 80 });
+  expect([text.match(/\+ a\.b/g)?.length, /and \d+ more.*/.exec(text)?.[0]]).toEqual([shown, rest]);
+});
+
+it("does not cut a list of names to hide only two", () => {
+  expect([listed([..."abcdef"]), listed([..."abcdefg"])]).toEqual(["a, b, c, d, e, f", "a, b, c, d and 3 more"]);
 });

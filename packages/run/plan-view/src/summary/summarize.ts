@@ -74,19 +74,19 @@ export function sectionsOf(groups: readonly ChangeGroup[]): readonly SummarySect
   );
 }
 
-/** The first few of `names`, and a phrase for the others if there are any. */
+/** The first few of `names`, and a phrase for the others. A list is not cut to hide only one or two. */
 export function firstFew(names: readonly string[], most = 5): { shown: readonly string[]; more: string } {
-  if (names.length <= most) return { shown: names, more: "" };
+  if (names.length <= most + 1) return { shown: names, more: "" };
   return { shown: names.slice(0, most - 1), more: `and ${formatCount(names.length - most + 1)} more` };
 }
 
-/** `a, b, c, d and 2 more`. `code` marks up a name. */
+/** `a, b, c, d and 3 more`. `code` marks up a name. */
 export function listed(names: readonly string[], code: (name: string) => string = String): string {
   const { shown, more } = firstFew(names);
   return `${shown.map(code).join(", ")} ${more}`.trimEnd();
 }
 
-/** What follows a name: `: a 1 → 2, b and 2 more`. Empty without leaves. */
+/** What follows a name: `: a 1 → 2, b, c and 3 more`. Empty without leaves. */
 export function leafList(leaves: readonly string[], code: (leaf: string) => string = String, most = 4): string {
   const { shown, more } = firstFew(leaves, most);
   return leaves.length === 0 ? "" : `: ${shown.map(code).join(", ")} ${more}`.trimEnd();
@@ -167,7 +167,8 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
   if (isDestructive(kind)) return section(mergedDestructions(others));
   if (kind === "output") return section(others);
   const groups = kind === "update" && others.length > mostGroups ? mergedUpdates(others) : others;
-  if (groups.length <= mostGroups) return section(groups);
+  // A list is not cut to hide only one or two.
+  if (groups.length <= mostGroups + 1) return section(groups);
   const ranked = groups.toSorted((a, b) => urgencyOf(b) - urgencyOf(a) || b.items.length - a.items.length);
   const rest = ranked.slice(mostGroups - 1);
   const blocks = counted(blockCount(rest.flatMap(({ items }) => items)), "block");

@@ -117,7 +117,7 @@ export function sourcesOf(items: readonly ReviewItem[], isWanted: (cause: CauseS
 export function firstPlaces(places: readonly CauseStep[]): readonly CauseStep[] {
   const distinct = [...new Map(places.map((place) => [`${place.location} ${place.text}`, place])).values()];
   const all = distinct.length <= mostSources + 1 ? distinct : foldedByFile(distinct);
-  if (all.length <= mostSources + 1) return all;
+  if (all.length <= mostSources + 2) return all;
   return [...all.slice(0, mostSources), { text: `and ${formatCount(all.length - mostSources)} more places` }];
 }
 
