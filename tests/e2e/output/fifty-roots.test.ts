@@ -56,4 +56,9 @@ it("reports a mistake in a shared module once", async () => {
   const { stdout, stderr } = await box.run(["plan", "-all", "-no-color", "-root-parallelism=1"]);
   expect([stdout, stderr].map((text) => text.match(/Error: Invalid index/g)?.length)).toEqual([1, 1]);
   expect(stderr).toContain('The error "Invalid index" of a also occurs in 2 roots: b, c');
+
+  const summary = await box.run(["plan", "-all", "-summary", "-no-color", "-root-parallelism=1"]);
+  expect([summary.code, summary.stderr.match(/Error: Invalid index/g)?.length]).toEqual([1, 1]);
+  expect(summary.stdout).not.toContain("Invalid index");
+  expect(summary.stdout).toContain("Planning failed. (in a, b, c)");
 });

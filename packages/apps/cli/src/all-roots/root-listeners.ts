@@ -33,6 +33,8 @@ export interface RootListeners
   extends Pick<RootsRun, "report" | "reportFindings" | "onEvent" | "onTimings" | "onUnsavedState" | "onWaitForLock"> {
   /** The errors that each root has reported. */
   readonly errors: ReadonlyMap<string, readonly Diagnostic[]>;
+  /** Whether standard error has this error of `root`, in full or as a repeat of another root's. */
+  readonly hasPrinted: (root: string, error: Diagnostic) => boolean;
   /**
    * Name the roots whose messages were left out since the last call, because another root had printed the same. Then
    * list the objects that failed creates may have left in any root.
@@ -49,6 +51,7 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
   const progress = new Map<string, ReturnType<typeof showProgress>>();
   const errors = new Map<string, Diagnostic[]>();
   const seen = new Map<string, Repeated>();
+  const printed = new Set<string>();
   const lost: LostObject[] = [];
   const measured: RootTimings[] = [];
   const startedAt = performance.now();
@@ -84,10 +87,12 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
   };
   return {
     errors,
+    hasPrinted: (root, error) => printed.has(errorKey(root, error)),
     ...(isSummary && { reportFindings: reportBriefly }),
     report(root, diagnostics, sources) {
       if (root === undefined) return void report(context, diagnostics, sources && { sources });
       recordErrors(root, diagnostics, sources);
+      for (const each of diagnostics) if (each.severity === "error") printed.add(errorKey(root, each));
       for (const object of lostObjectsOf(diagnostics)) lost.push({ ...object, root });
       const fresh = diagnostics.filter((each) => isNew(root, each)).map(withoutLostAdvice);
       report(inRoot(context, root), fresh, sources && { sources });
@@ -114,6 +119,10 @@ export function listeners(context: CommandContext, isSummary = false): RootListe
         `The state of ${escapeLine(root)} could not be saved. This is its only copy:\n${stateJson}\n`,
       ),
   };
+}
+
+function errorKey(root: string, { severity, summary, address }: Diagnostic): string {
+  return JSON.stringify([root, severity, summary, address]);
 }
 
 /** Print one report of `-timings` for the steps that no document has taken. Standard output stays free for a document. */

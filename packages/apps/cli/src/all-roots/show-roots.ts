@@ -70,7 +70,7 @@ export async function showRootsPlan(
   if (plan.roots.length === 0 && plan.removed === undefined && format !== "html")
     return terminal.out("No root is selected.\n");
   const views = await loadReviewViews();
-  const reviewed = await reviewedRoots(format === "text" ? withShortRenameErrors(plan) : plan, {
+  const reviewed = await reviewedRoots(planToShow(plan, format, run), {
     view: format === "text" ? "summary" : format,
   });
   if (format === "text") await showDiffs(context, plan, reviewed);
@@ -81,6 +81,18 @@ export async function showRootsPlan(
   for (const { title, text, blocks } of adviceOnMissingBlocks({ ...plan, roots }))
     say(`\n${terminal.style.bold(`${title}.`)} ${text}\n\n${blocks.split("\n").map(escapeLine).join("\n")}`);
   if (explanations !== undefined) say(`\n${explanationsText(explanations)}`);
+}
+
+function planToShow(plan: RootsPlan, format: PlanFormat, run: Job["run"]): RootsPlan {
+  if (format === "summary") return { ...plan, roots: plan.roots.map((root) => withoutPrintedErrors(root, run)) };
+  return format === "text" ? withShortRenameErrors(plan) : plan;
+}
+
+/** A summary still says that the root has failed. */
+function withoutPrintedErrors(root: RootPlan, { hasPrinted }: Job["run"]): RootPlan {
+  const findings = root.findings.filter((each) => !hasPrinted(root.name, each));
+  if (findings.length === root.findings.length) return root;
+  return { ...root, findings, notes: [...new Set([...root.notes, "Planning failed."])] };
 }
 
 /** Its error has the blocks for the roots file, and has been reported already. */
