@@ -1,6 +1,7 @@
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { isReadOnlyMode, readOnlyRefusal, takeFlags } from "@landform/system";
 import type { OptionHelp } from "./arguments/help.js";
+import { refusingLateOptions, withLateOptionAdvice } from "./arguments/late-option.js";
 import { variableOptions } from "./arguments/variable-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command } from "./command.js";
@@ -22,10 +23,7 @@ export function withSharedOptions(command: Command, name: string, dialect: Diale
   );
   return {
     usage: { ...command.usage, options: [...command.usage.options, ...options.flatMap(({ help }) => help)] },
-    run: options.reduce<Command["run"]>(
-      (run, option) => option.wrap(run, name),
-      (context, argv) => command.run(context, argv),
-    ),
+    run: options.reduce<Command["run"]>((run, option) => option.wrap(run, name), withLateOptionAdvice(command, name)),
   };
 }
 
@@ -36,9 +34,9 @@ export async function allRootsCommand(
   runHere: Command["run"],
 ): Promise<Command | undefined> {
   if (!hasTrait(name, "-all") || takeSwitch(args, "all").value !== true) return undefined;
-  const { usage, run } = (await import("./groups/all-roots.js")).commandForAllRoots(name, runHere);
-  const plain = allRoots.wrap(run, name);
-  return { usage, run: hasTrait(name, "-show-sensitive") ? showSensitive.wrap(plain, name) : plain };
+  const command = (await import("./groups/all-roots.js")).commandForAllRoots(name, runHere);
+  const plain = allRoots.wrap(refusingLateOptions(command), name);
+  return { usage: command.usage, run: hasTrait(name, "-show-sensitive") ? showSensitive.wrap(plain, name) : plain };
 }
 
 /** Only removes the flag, because `allRootsCommand` has acted on it. */

@@ -27,8 +27,6 @@ export function upgradeMisuse(
   names: readonly string[],
   { write, since, json, markdown }: FlagValues<typeof upgradeFlags>,
 ): string | undefined {
-  const option = names.find((name) => name.startsWith("-"));
-  if (option !== undefined) return `Options go before the names, and ${option} follows one.`;
   if (since === "") return "The option -since needs a Git revision, such as origin/main.";
   if (json && markdown) return "Use only one of -json and -markdown.";
   if (names.length > 0 || since !== undefined || !(write || markdown)) return undefined;

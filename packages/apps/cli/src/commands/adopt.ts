@@ -62,9 +62,7 @@ export const adopt: Command = {
   async run(given, argv) {
     const ordered: OrderedFlag[] = [];
     const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
-    const lateOption = parsed.error === undefined ? parsed.args.find((each) => each.startsWith("-")) : undefined;
     if (parsed.error !== undefined) return usageError(given, adopt.usage, parsed.error);
-    if (lateOption !== undefined) return usageError(given, adopt.usage, `Put ${lateOption} before the types.`);
     const { input, json, write, name: names, tag: tags, provider: providers, parallelism } = parsed.flags;
     const { exclude, "take-from": takeFrom, "not-secret": notSecret } = parsed.flags;
     const { options: variables, diagnostics } = variableOptions(ordered, given);

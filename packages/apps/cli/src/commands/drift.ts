@@ -29,8 +29,6 @@ export const drift: Command = {
     const ordered: OrderedFlag[] = [];
     const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, drift.usage, parsed.error);
-    const late = parsed.args.find((each) => each.startsWith("-"));
-    if (late !== undefined) return usageError(context, drift.usage, `Put ${late} before the addresses.`);
     const args = await planArguments(parsed, ordered, context);
     const targets = [...(args.options.targets ?? []), ...parsed.args];
     const { "allow-wider": allowWider, "not-secret": notSecret } = parsed.flags;
