@@ -168,6 +168,7 @@ function gitUrl(): string {
     "NOTICE",
     "bin",
     "scripts",
+    "skills",
     "systemd",
   ])
     cpSync(path.join(root, name), path.join(clone, name), { recursive: true });
@@ -255,6 +256,10 @@ describe("the installed package", () => {
     expect(readdirSync(path.dirname(installed.directory)).filter((name) => !name.startsWith("."))).toEqual([
       "landform",
     ]);
+  });
+
+  it("has the skill for coding agents", () => {
+    expect(read("skills/landform/SKILL.md")).toMatch(/^---\nname: landform\n/);
   });
 
   // So the tests of each backend, sign-in method, exporter and the server, which run bin/landform, test what is installed.
