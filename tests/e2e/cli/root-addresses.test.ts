@@ -68,6 +68,14 @@ it.each([
   [`state show app:${address}`, "app@dev, app@prod"],
   [`state list net:${address} unit:${address}`, "Add -all"],
   [`-root=net state show unit:${address}`, "Several roots"],
+  [`state rm net:${address} unit:${address}`, 'both "net" and "unit" were named'],
+  [`state rm net: unit:${address}`, 'both "net" and "unit" were named'],
+  [`state mv net:${address} unit:terraform_data.b`, "write a moved block in landform.roots.hcl"],
+  [`state mv ${address} net:terraform_data.b`, 'could be in the current directory or in "net"'],
+  [`state rm un*:${address}`, '"un*" is a pattern'],
+  [`state rm app:${address}`, "app@dev, app@prod"],
+  ["state recover -restore 2026-03-02T09:15:00Z", "No such version"],
+  ["state diff 2026-03-02T09:15:00Z", "No such version"],
 ])("refuses %s", async (line, error) => {
   expect((await fail(line)).replace(/\s+/g, " ")).toContain(error);
 });
@@ -76,4 +84,38 @@ it("gives a working command for -replace without -all", async () => {
   const [, advised = ""] = /landform (plan -all .*)/.exec(await fail(`plan -replace=app@dev:${address}`)) ?? [];
   expect(advised).toBe(`plan -all -root=app@dev -replace='app@dev:${address}'`);
   expect(await succeed(advised.replaceAll("'", ""))).toContain("1 to add, 0 to change, 1 to destroy");
+});
+
+it.each([
+  ["state pull app@dev:", "in app@dev"],
+  ["state list net:", address],
+  ["state diff net:", "in net"],
+  ["state history -since 2020-03-02T09:15:00Z net:terraform_data.a", "terraform_data.a"],
+  ["state identities -json net:terraform_data.a", "{}"],
+  ["state locks net:", "not locked"],
+  ["state recover net:", "Nothing is pending"],
+  ["state replace-provider -auto-approve net: localhost:8443/a/b localhost:8443/a/c", "No matching resources"],
+  ["-dialect=tofu state remove -dry-run net:terraform_data.*", `Would remove ${address}`],
+])("runs %s", async (line, output) => {
+  expect(await succeed(line)).toContain(output);
+});
+
+it.each(["app@dev", "unit"])("edits only the state of %s, and can restore it", async (root) => {
+  const before = await succeed("state list -all");
+  box.write({ "saved.tfstate": await succeed(`state pull ${root}:`) });
+  await succeed(`state mv ${root}:terraform_data.a ${root}:terraform_data.b`);
+  expect(await succeed("state list -all")).toBe(before.replace(`${root}:terraform_data.a`, `${root}:terraform_data.b`));
+  await succeed(`state rm ${root}:terraform_data.*`);
+  expect(await succeed("state list -all")).toBe(before.replace(`${root}:${address}\n`, ""));
+  await succeed(`state push -force ${root}: ${box.directory}/saved.tfstate`);
+  expect(await succeed("state list -all")).toBe(before);
+});
+
+it("names the roots first only before it initializes or changes them", async () => {
+  const found = "Found 6 roots: ., app@dev, app@prod, net, team/net, unit\n";
+  for (const line of ["init -all", "apply -all -auto-approve"]) expect(await succeed(line)).toContain(found);
+  for (const line of ["plan -all -summary", "state list -all", "output -all"]) {
+    const { stdout, stderr } = await run(line);
+    expect(stdout + stderr).not.toContain("Found");
+  }
 });

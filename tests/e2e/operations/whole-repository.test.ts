@@ -94,7 +94,7 @@ describe("fmt -all", () => {
     symlinkSync("outer", path.join(directory, "modules/link"), "junction");
     write({ "live/net/main.tf": calls("../../modules/link"), "live/solo/missing.tf": calls("../../modules/missing") });
     const checked = await run("fmt -all -check -report-file=report.json", 3);
-    expect(checked.stdout).toBe("Found 4 roots: live/app@dev, live/app@prod, live/net, live/solo\nmain.tf\n");
+    expect(checked.stdout).toBe("main.tf\n");
     expect(checked.stderr).toBe("# live/app\n# live/net\n# live/solo\n# modules/outer\n# modules/outer/inner\n");
     expect(JSON.parse(read("report.json")).map(({ Result }) => Result)).toEqual([
       "failed",

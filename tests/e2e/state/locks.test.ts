@@ -95,7 +95,6 @@ describe("over all roots", () => {
   Age:       2h, since TIME
   Heartbeat: TIME ago
 Roots: 1 locked, 1 not locked.
-Found 2 roots: busy, idle
 `,
     );
     expect((await run("state locks -all -json")).locks).toMatchObject([

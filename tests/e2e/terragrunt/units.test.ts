@@ -85,7 +85,7 @@ describe("Terragrunt units", () => {
   it("builds a new tree from a saved plan, and follows a change downstream without showing secrets", async () => {
     const { run, outputs } = units(tree);
     const first = await run("plan -all -out=saved");
-    expect(first).toContain("Found 2 roots: live/app, live/db");
+    expect(first).toContain("2 plans: ");
     expect(first).toContain("app-of-one");
     expect(first).not.toContain("mock-");
     await run("apply -all saved");

@@ -11,14 +11,6 @@ import { type GlobalOptions, severalRoots } from "./arguments/global-options.js"
 import { takeSwitch } from "./arguments/view-flags.js";
 import { familyHasTrait, hasTrait } from "./command-traits.js";
 
-/** The commands that take `ROOT:ADDRESS` for `-root=ROOT ADDRESS`, with the number of their operands that are addresses. */
-const addressCounts: ReadonlyMap<string, number> = new Map([
-  ["state history", 1],
-  ["state list", Number.POSITIVE_INFINITY],
-  ["state show", 1],
-  ["why", 1],
-]);
-
 /** Put `-root` where the command reads it: users write it before or after the command's name. */
 export function placeRootOption(options: GlobalOptions, commandLength: number): GlobalOptions {
   const { root, rest } = options;
@@ -51,7 +43,7 @@ export async function placeOfCommand(
   directory: string,
   env: ProcessEnvironment,
 ): Promise<CommandPlace> {
-  const options = await withRootOfOperands(typed);
+  const options = await withRootOfOperands(typed, directory);
   if ("severity" in options) return { directory, env, options: typed, failure: { diagnostics: [options] } };
   if (options.root === undefined) {
     if (!mayNameEnvironment(env)) return { directory, env, options };
@@ -72,13 +64,11 @@ export async function placeOfCommand(
   return { directory: environment.directory, env: environment.env, options: { ...options, rest }, environment };
 }
 
-async function withRootOfOperands(options: GlobalOptions): Promise<GlobalOptions | Diagnostic> {
+async function withRootOfOperands(options: GlobalOptions, directory: string): Promise<GlobalOptions | Diagnostic> {
   const { rest } = options;
-  const command = rest.slice(0, rest[0] === "state" ? 2 : 1);
-  const count = addressCounts.get(command.join(" "));
-  if (count === undefined || takeSwitch(rest, "all").value === true) return options;
+  if ((rest[0] !== "state" && rest[0] !== "why") || takeSwitch(rest, "all").value === true) return options;
   if (!rest.some((word) => !word.startsWith("-") && splitRootAddress(word).root !== undefined)) return options;
-  return (await import("./groups/all-roots.js")).takeRootOfOperands(options, command.length, count);
+  return (await import("./groups/all-roots.js")).takeRootOfOperands(options, directory);
 }
 
 /** Whether `TF_DATA_DIR` looks like the data directory of an environment. */

@@ -1,26 +1,70 @@
 import { splitRootAddress } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
+import { environmentsIn } from "@landform/repository";
 import { isOptionValue } from "@landform/terragrunt";
 import type { GlobalOptions } from "../arguments/global-options.js";
+import { hasTrait } from "../command-traits.js";
 
-/** Turn `ROOT:ADDRESS` into `-root=ROOT` and `ADDRESS`, in the first `count` operands after the `commandLength` words of the command. */
-export function takeRootOfOperands(
-  options: GlobalOptions,
-  commandLength: number,
-  count: number,
-): GlobalOptions | Diagnostic {
+/** How many of a command's operands are addresses. Files, versions and providers can have colons of their own. */
+const addressCounts: ReadonlyMap<string, number> = new Map([
+  ["state_history", 1],
+  ["state_identities", Number.POSITIVE_INFINITY],
+  ["state_list", Number.POSITIVE_INFINITY],
+  ["state_mv", 2],
+  ["state_recover", Number.POSITIVE_INFINITY],
+  ["state_rm", Number.POSITIVE_INFINITY],
+  ["state_show", 1],
+  ["why", 1],
+]);
+
+const tofuAliases: ReadonlyMap<string, string> = new Map([
+  ["state_ls", "state_list"],
+  ["state_move", "state_mv"],
+  ["state_remove", "state_rm"],
+]);
+
+/** Turn `ROOT:ADDRESS`, and `ROOT:` alone as the first operand, into `-root=ROOT`. `directory` is the working directory. */
+export function takeRootOfOperands(options: GlobalOptions, directory: string): GlobalOptions | Diagnostic {
   const { rest } = options;
+  const words = rest.slice(0, rest[0] === "state" ? 2 : 1);
+  const name = tofuAliases.get(words.join("_")) ?? words.join("_");
   const operands = [...rest.entries()]
-    .filter(([at, word]) => at >= commandLength && !word.startsWith("-") && !isOptionValue(rest, at))
-    .slice(0, count);
-  const addresses = new Map(operands.map(([at, word]) => [at, splitRootAddress(word)]));
-  const named = [options.root, ...Array.from(addresses.values(), ({ root }) => root)];
-  const [root, other] = new Set(named.filter((name) => name !== undefined));
-  if (other !== undefined) {
-    const advice = count > 1 ? "Add -all to read several." : "Name only one.";
-    const detail = `This command reads one root, but both "${root}" and "${other}" were named. ${advice}`;
-    return { severity: "error", summary: "Several roots", detail };
+    .filter(([at, word]) => at >= words.length && !word.startsWith("-") && !isOptionValue(rest, at))
+    .map(([at, word]) => ({ at, ...splitRootAddress(word) }));
+  const alone = operands.slice(0, 1).find(({ root, address }) => root !== undefined && address === "");
+  const addresses = operands.filter((each) => each !== alone).slice(0, addressCounts.get(name) ?? 0);
+  const prefixes = [alone, ...addresses].flatMap((each) => each?.root ?? []);
+  if (prefixes.length === 0) return options;
+  const [root = "", other] = new Set([options.root ?? [], prefixes].flat());
+  if (other !== undefined) return severalRoots(name, root, other);
+  if (hasTrait(name, "writes")) {
+    if (root.includes("*")) return patternOfRoots(root);
+    const plain = (options.root ?? alone) ? undefined : addresses.find((each) => each.root === undefined);
+    if (plain !== undefined && isRoot(directory)) return addressWithoutRoot(plain.address, root);
   }
-  if (root === undefined) return options;
-  return { ...options, root, rest: rest.map((word, at) => addresses.get(at)?.address ?? word) };
+  const plainWords = new Map(addresses.map(({ at, address }) => [at, address]));
+  return { ...options, root, rest: rest.flatMap((word, at) => (at === alone?.at ? [] : (plainWords.get(at) ?? word))) };
+}
+
+function isRoot(directory: string): boolean {
+  return environmentsIn(directory, new DiagnosticList()).environments.length > 0;
+}
+
+const betweenRoots = "To move an object to another root, write a moved block in landform.roots.hcl.";
+
+function severalRoots(name: string, root: string, other: string): Diagnostic {
+  const advice = name === "state_list" ? "Add -all to read several." : "Name only one.";
+  const detail = `This command works in one root, but both ${quoted(root)} and ${quoted(other)} were named. ${name === "state_mv" ? betweenRoots : advice}`;
+  return { severity: "error", summary: "Several roots", detail };
+}
+
+function patternOfRoots(root: string): Diagnostic {
+  const detail = `${quoted(root)} is a pattern, and this command can change a state. Write the name of one root before the colon, as "state list -all" prints it.`;
+  return { severity: "error", summary: "Ambiguous root", detail };
+}
+
+/** In a root, `state mv a ../other:b` reads as a move between two roots. */
+function addressWithoutRoot(address: string, root: string): Diagnostic {
+  const detail = `${quoted(address)} could be in the current directory or in ${quoted(root)}, and this command works in one root. If you mean the second, write ${quoted(`${root}:`)} before each address. ${betweenRoots}`;
+  return { severity: "error", summary: "Several roots", detail };
 }

@@ -69,6 +69,9 @@ const unitCommands: Readonly<Record<string, string>> = {
   upgrade: "graph",
 };
 
+/** These name the roots first, for a person to check: `init` is the first to find them, and the others change them. */
+const listingCommands: ReadonlySet<string> = new Set(["init", "apply", "destroy", "backend"]);
+
 const formatNames: readonly string[] = ["summary", "markdown", "html", "json"];
 
 export const commonOptions: readonly OptionHelp[] = [
@@ -192,7 +195,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const { value: set, diagnostics } = await openRootsWithStages(opening);
       if (report(context, diagnostics, { sources: set.sources })) return 1;
       const say = printsDocument ? context.terminal.err : context.terminal.out;
-      const found = rootNamesInWorkingDirectory(set);
+      const found = listingCommands.has(name) ? rootNamesInWorkingDirectory(set) : [];
       if (found.length > 0) say(`Found ${found.length > 10 ? `${found.length} roots` : rootList(found)}\n`);
       // A command may select its roots more than once.
       const said = new Set<string>();

@@ -16,7 +16,7 @@ const flags = { ...historyFlags, state: flag.optionalString() };
 
 export const stateHistory: Command = {
   usage: {
-    synopsis: "state history [options] [ADDRESS]",
+    synopsis: "state history [options] [[ROOT:]ADDRESS]",
     summary: "Show who has changed the state, and when",
     description: [
       "Lists the changes of the state, newest first, from the versions that its backend keeps. It takes no lock.",

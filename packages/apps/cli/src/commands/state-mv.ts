@@ -20,7 +20,7 @@ const flags = {
 
 export const stateMv: Command = withJsonOption({
   usage: {
-    synopsis: "state mv [options] SOURCE DESTINATION",
+    synopsis: "state mv [options] [ROOT:]SOURCE [ROOT:]DESTINATION",
     summary: "Move an item in the state",
     description: [
       "Changes the address of a module, resource or instance in the state, for example after its block was renamed. Does not change any infrastructure.",

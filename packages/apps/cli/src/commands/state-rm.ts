@@ -18,7 +18,7 @@ const flags = {
 
 export const stateRm: Command = withJsonOption({
   usage: {
-    synopsis: "state rm [options] ADDRESS...",
+    synopsis: "state rm [options] [ROOT:]ADDRESS...",
     summary: "Remove instances from the state",
     description: [
       "Removes instances, resources or modules from the state without destroying the remote objects. In an address, * stands for any text, as with -exclude.",
