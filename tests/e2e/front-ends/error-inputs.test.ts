@@ -90,7 +90,7 @@ it("-all shows up to three causes of one error in a shared module, in its text a
   ]);
   const box = sandbox({ ...Object.fromEntries(roots), "queue/main.tf": queue });
   await box.run(["init", "-all"]);
-  const { stdout, stderr } = await box.run(["plan", "-all", "-summary", "-no-color"]);
+  const { stdout, stderr } = await box.run(["plan", "-all", "-no-color"]);
   expect(new Set(stderr.match(/\w\/queues.yaml line 3/g)).size).toBe(3);
   expect(stderr).toContain("also occurs in");
   expect(stdout).toContain("a/queues.yaml line 3: mail.timeuot");

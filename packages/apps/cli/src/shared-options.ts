@@ -1,11 +1,11 @@
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { isReadOnlyMode, readOnlyRefusal, takeFlags } from "@landform/system";
 import type { OptionHelp } from "./arguments/help.js";
-import { refusingLateOptions, withLateOptionAdvice } from "./arguments/late-option.js";
 import { variableOptions } from "./arguments/variable-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command } from "./command.js";
 import { hasTrait } from "./command-traits.js";
+import { refusingLateOptions, withLateOptionAdvice } from "./late-option.js";
 import { report } from "./views/report.js";
 
 /** An option that many commands accept. It is removed from the arguments, and takes effect through the context. */

@@ -1,8 +1,8 @@
 // As in Terraform, options end at the first operand. A later one is read as an operand, with an error that may not say so.
 
 import { escapeLine } from "@landform/diagnostics";
-import type { Command } from "../command.js";
-import type { Usage } from "./help.js";
+import type { Usage } from "./arguments/help.js";
+import type { Command } from "./command.js";
 
 /** These have no error of Terraform's to keep, and would take the option for an address, a name or a file. */
 const refusingCommands: ReadonlySet<string> = new Set([
@@ -36,7 +36,7 @@ export function refusingLateOptions(command: Command): Command["run"] {
   return async (context, argv) => {
     const advice = lateOptionAdvice(argv, command.usage);
     if (advice === undefined) return command.run(context, argv);
-    return (await import("../views/usage-error.js")).usageError(context, command.usage, advice);
+    return (await import("./views/usage-error.js")).usageError(context, command.usage, advice);
   };
 }
 
