@@ -89,7 +89,7 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
         Set these variables before you plan:
           shop_database_data_json  The data_json of vault_kv_secret.shop_database
 
-        The code lacks this content. An apply leaves it as it is, but to create these objects again you must supply it:
+        The generated code lacks the content below. An apply leaves it as it is, but you must add it before these objects can be created again:
           vault_kv_secret.shop_database  data_json
 
         Plan: 6 to import, 0 to add, 0 to change, 0 to destroy.

@@ -54,7 +54,7 @@ output "o" { value = sort(local.l)[0] }`,
               local.label
                 main.tf:6  label = "...\${var.size}"
                 var.size
-                  main.tf:2  default of size (may be the cause)
+                  main.tf:2  default of size (may be what changed)
       "
     `);
   });
@@ -81,7 +81,7 @@ resource "terraform_data" "a" {
         - input.edited changes
               main.tf:7  edited = var.edited
               var.edited
-                main.tf:4  default of edited (may be the cause)
+                main.tf:4  default of edited (may be what changed)
         - input.file changes
               main.tf:7  file = var.file.web.size
               var.file.web.size
@@ -232,7 +232,7 @@ output "id" {
       "
     `);
     expect(await why("data.local_file.conf")).toBe(
-      "data.local_file.conf was read while planning: nothing is left to do for it.\n",
+      "data.local_file.conf was read while planning, so the apply has nothing to do for it.\n",
     );
     expect(JSON.parse(await why("-json", "output.ids")).explanations[0]).toMatchObject({
       output: "ids",

@@ -41,7 +41,7 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
       expect.stringContaining("not checked  web@one: No state was found"),
     ]);
     expect(result.stdout).toMatch(/commit this in landform.hcl:\n {2}dialect = "terraform-1\./);
-    expect(result.stdout.match(/An absolute path leads/g)).toHaveLength(1);
+    expect(result.stdout.match(/path of the temporary copy/g)).toHaveLength(1);
     expect(result.code).toBe(1);
     expect(new Set(server.takeRequests().map(({ method }) => method))).toEqual(new Set(["GET"]));
   });
@@ -200,7 +200,7 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
     expect(apart).toContain(`backend_config = { address = "${server.url}/a" }`);
     expect(apart).toContain("The root blocks leave out username, password.");
     const inAddress = await report(`address=${server.url.replace("//", "//ci:hunter2@")}/a`);
-    expect(inAddress).toContain("No root block is printed");
+    expect(inAddress).toContain("No root block is suggested");
     expect(apart + inAddress).not.toContain("hunter2");
   });
 
@@ -208,7 +208,7 @@ describe.skipIf(!haveTerraform)("compare (needs terraform)", () => {
     {
       name: "two roots that have one state",
       files: { "b/main.tf": partial, "prod.tfbackend": 'path = "../prod.tfstate"' },
-      says: "different roots that have one state",
+      says: "different root modules use the same state",
     },
     {
       name: "a passed file that overrides the roots file's variables",

@@ -47,8 +47,8 @@ it("hands a password over only to what holds it, and ends with what is still des
       to   = random_password.new
     }
 
-    # To decide: these fit, but nothing shows that each is the same object.
-    # Copy the block of each one that is, then run this again for its dependents.
+    # To decide: these may be renames, but nothing proves that the old and the new address are the same object.
+    # For each real rename, copy its block into your code. Then run this command again to find the moves of what depends on it.
     # moved {
     #   from = random_password.leaver
     #   to   = random_password.joiner

@@ -185,7 +185,7 @@ describe("the library", () => {
       'output("a", compute([], () => resource("terraform_data", "b", {})));': "not inside of compute",
       'output("a", compute(variable("s", { default: "hunter22", sensitive: true }), JSON.parse), { sensitive: true });':
         "could quote a sensitive input",
-      'known(variable("s", { default: "x", sensitive: true }));': "would lose that mark",
+      'known(variable("s", { default: "x", sensitive: true }));': "would return it as a plain value",
       'known(resource("terraform_data", "a", {}).id);': "is not known yet",
       'resource("terraform_data", "a", {}, { protect: true });': "too many arguments",
       'removed({ from: "a_b.c", destroy: false, force: true });': "force",

@@ -87,7 +87,7 @@ it.each([
   };
   const proposal = await run("moves", "-write");
   expect(callsIn(proposal)).toEqual(calls);
-  expect(proposal).not.toMatch(/^moved\(|^# moved \{|cannot move/m);
+  expect(proposal).not.toMatch(/^moved\(|^# moved \{|even with a moved block/m);
   await planWithCalls();
   const isDone = proposal.includes("destroys nothing");
   expect(callsIn(await run("moves"))).toEqual(isDone ? [] : calls);

@@ -75,10 +75,10 @@ describe("landform upgrade NAME", () => {
       Plan: 0 to add, 1 to change, 0 to destroy.
 
       Update (1)
-        .terraform/modules/app/main.tf:9  default of open (may be the cause)
+        .terraform/modules/app/main.tf:9  default of open (may be what changed)
           ~ module.app.terraform_data.rule: input true → false
 
-      These defaults have changed. They are not undone, since a new default may be a fix:
+      The new release changes these defaults. No edit restores the old values, since a new default may be a fix:
         module.app: open was true, and is false
 
       Verdict: updates only. No object is replaced or destroyed.

@@ -153,7 +153,7 @@ export const layouts = [
     files: { ...twoBackends, "app/vars/prod.tfvars": encrypted },
     args: ["-backend-config=app/backend/dev.tfbackend", "-var=a=1"],
     same: [1],
-    says: "No root block is printed after -var",
+    says: "the value that you passed with -var",
   },
   {
     name: "a passed backend file of a declared environment",

@@ -106,6 +106,8 @@ export interface Origin {
   readonly range?: SourceRange;
   /** Show only the location, not the source text, of this and of `from`. */
   readonly mayBeSecret?: boolean;
+  /** It is written as `true` or `false`. Every other constant has `mayBeSecret`. */
+  readonly isBoolLiteral?: boolean;
   /** As in `Written`. */
   readonly hideStrings?: boolean;
   /** The value may not come from this: the trace could not tell. Then all of `from` are uncertain too. */

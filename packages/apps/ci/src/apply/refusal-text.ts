@@ -29,7 +29,7 @@ export async function refusalParagraphs(job: ApplyJob, refusals: readonly Refusa
   const comment = `Or comment ${code(`landform approve ${approval}`)} on pull request ${pull}${reaction} and run the job again.`;
   // Show the command as an indented code block, which needs no escaping and is not wrapped in the log.
   return [
-    "Usually another change has come first. If the differences below are right, accept them with:",
+    "The plan after the merge differs from the reviewed one, usually because another change was applied first. If the differences below are right, accept them with:",
     `    ${command}`,
     ...(pull === undefined ? [] : [comment]),
     ...[...new Set(refusals.flatMap(({ unproven }) => unproven))].map(
@@ -47,7 +47,7 @@ function rootRefusalParagraphs(refusal: Refusal, ownCode: string | undefined): r
   const lines = objections.slice(0, mostListed).map(({ text }) => `- ${text}`);
   if (objections.length > mostListed) lines.push(`- and ${formatCount(objections.length - mostListed)} more`);
   const file = code(path.posix.join(directory, "landform.hcl"));
-  const advice = `Approve a value that has changed once. The rule below is only for one that differs in every plan, such as a build time, because it ends the review of that attribute for good. It goes into ${file}, or one in a directory above to cover all roots there, in a pull request of its own:`;
+  const advice = `If a value has changed only this once, approve it. Add the rule below only for a value that differs in every plan, such as a build time, because that attribute is then never compared with the reviewed plan again. It goes into ${file}, or one in a directory above to cover all roots there, in a pull request of its own:`;
   const block = rules.slice(0, 3 * mostListed).map((line) => `    ${line}`);
   return [
     `${code(root)} needs an approval${ownCode ? `. The code for this root alone is ${code(ownCode)}` : ""}:`,

@@ -43,7 +43,10 @@ export async function findUnappliedRoots(
   const open = [...progress].filter(([, { since }]) => since !== 0);
   const newest = Math.min(...open.map(([, { since = Infinity }]) => since));
   const since = newest === Infinity ? undefined : history.idAt(newest);
-  if (resetTo) job.say("A commit that was applied has left the branch, which can affect every root.");
+  if (resetTo)
+    job.say(
+      "A commit that was applied is no longer on the branch, as after a force push, which can affect every root.",
+    );
   else if (since === undefined) job.say("No recent commit has been applied, so every root is planned.");
   const found = await findAffectedRoots(job, set, since, [], run);
   if (found === undefined) return undefined;

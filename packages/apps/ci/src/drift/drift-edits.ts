@@ -69,5 +69,5 @@ const ignoredByGit: LeftDrift = { reason: "generated", detail: "The value is set
 /** The reason for not editing a file that the pipeline has modified: it may now contain a password. */
 const notCommitted: LeftDrift = {
   reason: "generated",
-  detail: "The job has this file in another form than the repository, or it is in a submodule.",
+  detail: "The file in the job's checkout differs from the committed one, or it is in a submodule.",
 };

@@ -50,7 +50,7 @@ export async function movedStateNotes(
 function consequenceFor([root, ...others]: readonly string[]): string {
   const command = code(`${commandFor({ root })} init -migrate-state`);
   const rest = others.length > 0 ? " and the same for the others" : "";
-  return `The objects of the old one are neither moved nor destroyed, and may be created a second time. To keep them, run ${command}${rest} before the merge, and plan again.`;
+  return `The objects in the old state are neither moved nor destroyed, and may be created a second time. To keep them, run ${command}${rest} before the merge, and plan again.`;
 }
 
 /** Whether the plan has changes and starts from an empty state, which suggests that the state has moved. */

@@ -105,7 +105,9 @@ export async function planAndPublish(job: CiJob, pull: PullRequest, { savePage, 
     if (!shouldKeepEarlierFailure(earlier, content))
       return await publishPlan(job, pull, report, content, earlier, isRepeat ? review : undefined);
     if (isOwnJob) await setStatus(job, pull, "failure", "Failed, as an earlier job has");
-    job.say("An earlier job has failed for this commit with states that this one has not reached. Its comment stays.");
+    job.say(
+      "An earlier job for this commit has failed, and it reached states that this job did not. The pull request keeps that job's comment.",
+    );
     return false;
   } catch (error) {
     const description = `The plan could not be published: ${diagnosticOf(error).summary}`;

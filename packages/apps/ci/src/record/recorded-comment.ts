@@ -72,7 +72,8 @@ export function renderComment(job: CiJob, pull: PullRequest, given: Report, cont
   const binding = { scope: key.scope, pull: pull.number, head: pull.headCommit, baseBranch: pull.baseBranch };
   const encoded = encodeRecord({ ...binding, ...content }, room / 2);
   if (encoded === undefined) {
-    const detail = "The record of their changes does not fit into a comment. Split the pull request.";
+    const detail =
+      "The record of the planned changes, which ci apply checks after the merge, does not fit into a comment. Split the pull request.";
     throw new CiFailure("Too many roots change", detail);
   }
   const rendered = renderReport(report, room - encoded.length - recordOverhead);

@@ -15,7 +15,7 @@ export const driftOptions: readonly OptionHelp[] = [
   { flag: "-write", text: "Make the edits." },
   {
     flag: "-allow-wider=ADDR",
-    text: "Keep this object's changes even with an edit that also changes other objects or environments. Can be repeated.",
+    text: "Write the edit that keeps this object's drift, even if it also changes other objects or environments. Can be repeated.",
   },
   {
     flag: "-not-secret=ADDR",

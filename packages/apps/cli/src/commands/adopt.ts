@@ -38,7 +38,7 @@ export const adopt: Command = {
     synopsis: "adopt [options] [TYPE | TYPE=ID]...",
     summary: "Import existing resources and write their code",
     description: [
-      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*", which leaves out content, such as files, what a service makes for itself, and what another program owns. If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
+      'Lists the existing objects of some resource types that no state of the repository manages. A type may be a pattern, such as "aws_iam_*". A pattern leaves out data such as files, objects that a cloud service has created for itself, and objects that another program owns. If the provider cannot list a type, name an object as TYPE=ID, or write an import block without a resource.',
       "Without types, looks for the objects that the plan would create although they exist, as after a lost state. Neither objects nor states are changed.",
     ],
     options: [

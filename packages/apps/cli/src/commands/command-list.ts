@@ -18,7 +18,7 @@ export const commandsByTask: Readonly<Record<string, readonly string[]>> = {
 /** The commands that the first page describes. It only names the others. */
 const leadingCommands: Readonly<Record<string, readonly string[]>> = {
   "Main commands": ["init", "validate", "plan", "apply", "destroy", "fmt", "test", "output", "state"],
-  "Main additions": ["compare", "why", "lint", "drift", "upgrade", "ci"],
+  "Main commands that Terraform does not have": ["compare", "why", "lint", "drift", "upgrade", "ci"],
 };
 
 export const globalOptions = `Global options (before the subcommand):

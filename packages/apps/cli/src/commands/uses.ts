@@ -18,7 +18,7 @@ export const uses: Command = {
     synopsis: "uses [options] ADDRESS|SOURCE",
     summary: "List what uses a value, a provider or a module",
     description: [
-      "Lists the blocks in all roots of the repository that take a value. It follows locals, modules, remote states, Terragrunt's dependencies and input blocks. It needs no init or credentials, and writes nothing.",
+      "Lists the blocks that use the value at an address, in all root modules of the repository. It follows locals, modules, remote states, Terragrunt's dependencies and input blocks. It needs no init or credentials, and writes nothing.",
       "The address is a resource, module.NAME, component.KEY, var.NAME, local.NAME or output.NAME, with any keys and attributes after it. Write ROOT:ADDRESS for another root than the current directory. In a called module, it stands for all calls.",
       "With the source of a provider or a module, such as hashicorp/aws or ./modules/app, it lists the roots that use it, and their versions.",
     ],

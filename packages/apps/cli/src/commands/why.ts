@@ -229,7 +229,7 @@ function wasRead(plan: Plan, target: Objects): boolean {
 }
 
 async function showAlreadyRead(context: CommandContext, target: Objects, isJson: boolean): Promise<number> {
-  if (!isJson) context.terminal.out(`${target.text} was read while planning: nothing is left to do for it.\n`);
+  if (!isJson) context.terminal.out(`${target.text} was read while planning, so the apply has nothing to do for it.\n`);
   else context.terminal.out(formatDocument({ ...explanationsDocument([]) }));
   return 0;
 }

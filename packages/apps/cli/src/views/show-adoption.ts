@@ -96,7 +96,9 @@ function importCommand(address: string, id: string, dialect: Dialect): string {
 function passedOverLines({ passedOver }: Adoption): readonly string[] {
   if (passedOver.length === 0) return [];
   const counts = passedOver.map(({ type, count: number, more }) => `${formatCount(number)}${more ? "+" : ""} ${type}`);
-  return [`Left out as content or as made by a service (name a type to adopt it): ${counts.join(", ")}.`];
+  return [
+    `Left out, because they are data, such as files, or a cloud service has created them (to adopt them, name the type in full): ${counts.join(", ")}.`,
+  ];
 }
 
 function ownedLines({ owned }: Adoption): readonly string[] {
@@ -138,10 +140,13 @@ function writtenParagraphs(
       table(variables.map(({ name, description }) => [name, description])),
     ),
     section(
-      "The code lacks this content. An apply leaves it as it is, but to create these objects again you must supply it:",
+      "The generated code lacks the content below. An apply leaves it as it is, but you must add it before these objects can be created again:",
       table(objects.flatMap(({ address = "", lacks }) => (lacks ? [[address, lacks.join(", ")]] : []))),
     ),
-    section("This release has no import blocks. Import the objects with:", commands),
+    section(
+      "The Terraform release that this configuration follows has no import blocks. Import the objects with:",
+      commands,
+    ),
     section(
       "These objects would still change:",
       table(changing.map(({ address = "", changes = [] }) => [address, changes.join(", ")])),

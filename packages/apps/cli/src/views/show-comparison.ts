@@ -116,9 +116,14 @@ function detailLines(environment: ComparedEnvironment): readonly string[] {
     }),
     ...unstable
       .slice(0, mostItems)
-      .map(({ address, attribute }) => `${address}: ${attribute} differs from plan to plan`),
+      .map(
+        ({ address, attribute }) =>
+          `${address}: ${attribute} differs between two plans of the same tool, so it is not counted as a difference`,
+      ),
     ...(hasTemporaryPaths
-      ? ["An absolute path leads into the temporary copy, so a real plan may have fewer changes."]
+      ? [
+          "A changed value contains the path of the temporary copy in which both tools planned. A plan in your own directory may have fewer changes.",
+        ]
       : []),
     ...(left > 0 ? [`and ${formatCount(left)} more, which -json lists`] : []),
   ].map((line) => escapeLine(line));
@@ -150,7 +155,7 @@ interface Section {
 
 function closingSections(comparison: Comparison): readonly Section[] {
   const { environments, verdict, rootsFiles = [], rootsFileNotes = [] } = comparison;
-  const title = "If a folder that was not checked is no root, leave it out with -root='!=PATH'.";
+  const title = "If a folder that was not checked is not a root module, leave it out with -root='!=PATH'.";
   const advice = verdict === "not_checked" && environments.length > 1 ? [{ title, lines: [] }] : [];
   return [
     ...advice,
@@ -202,15 +207,17 @@ function sectionsAboutPlans({ environments, seconds, files }: Comparison): reado
     },
     {
       title:
-        additions.length > 0 ? "Additions that would act on these plans:" : "No addition would act on these plans.",
+        additions.length > 0
+          ? "When applying these plans, landform would differ from your present tool as follows. To turn that off, set exact = true in landform.hcl:"
+          : "Nothing in these plans calls for the extra steps that landform can take in an apply, such as retrying a failed deletion.",
       lines: additions,
     },
     ...files.map(({ file, text }) => ({
-      title: `To run landform as it was compared, commit this in ${file}:`,
+      title: `To make landform behave like the release that it was compared with, commit this in ${file}:`,
       lines: text.trimEnd().split("\n"),
     })),
     ...(unpinned.length > 0
-      ? [{ title: "Until then, it follows a release that was not compared:", lines: unpinned }]
+      ? [{ title: "Until you do, landform behaves like these releases, which were not compared:", lines: unpinned }]
       : []),
   ];
   return sections.map(({ title, lines }) => ({

@@ -103,7 +103,7 @@ function driftText(
   const next =
     left.length === 0
       ? "Run apply next, even if the plan is empty, so that the state has the new values."
-      : "Settle the others before you apply, because an apply undoes them.";
+      : "An apply undoes the drift that these edits do not cover. To keep that too, first change the code or add it to ignore_changes.";
   const edits = isWritten
     ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}. ${next}`
     : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
@@ -120,7 +120,7 @@ function driftText(
 
 function pendingText(pending: KeptDrift["pending"]): string {
   const names = escapeLine(abridge(pending.map(nameOf), 3).join(", "));
-  return `The plan still changes ${names}. Read it before you apply: an outside change that the state already has looks like a change of the code.\n`;
+  return `The plan still changes ${names}. Read the plan before you apply. The cause is either a change of your code that is not applied yet, or drift that an earlier refresh has saved to the state. This command cannot tell which, and an apply would undo such drift.\n`;
 }
 
 function objectLines(changes: readonly DriftChange[]): readonly string[] {
@@ -144,7 +144,7 @@ function changeLines(change: DriftChange, index: number, all: readonly DriftChan
     `${place ? `${placeText(place)}: ` : ""}${detail}`,
     ...rootBlockLines(rootBlocks),
     ...offerLines(change),
-    ...(isScanned ? [`If you have looked and it is none, add ${option("-not-secret", change)}`] : []),
+    ...(isScanned ? [`If you have checked that the value is not a secret, add ${option("-not-secret", change)}`] : []),
     ...(ignore ? adviceLines(ignore, followsRule) : []),
   ];
   return [value, ...indented(notes)];
@@ -163,13 +163,14 @@ function keptNotes({ comments = [], wider }: DriftChange): readonly string[] {
 
 /** The reason names only the first three of what else would change. */
 function offerLines(change: DriftChange): readonly string[] {
-  if (change.left?.shownFor !== undefined) return [`To see its own edit, add ${option("-allow-wider", change)}`];
+  if (change.left?.shownFor !== undefined)
+    return [`To see the edit for this object, add ${option("-allow-wider", change)}`];
   if (change.wider === undefined) return [];
   const { objects, environments, files } = change.wider;
   const others = [...objects, ...environments];
   const isChangedLine = (line: string, index: number): boolean => index >= 2 && /^[+-]/.test(line);
   return [
-    ...(others.length > 3 ? [`In all it changes ${others.join(", ")}.`] : []),
+    ...(others.length > 3 ? [`In all, the edit would change ${others.join(", ")}.`] : []),
     ...files.flatMap((file) => [
       ...(files.length > 1 ? [`  ${relative(file.path)}:`] : []),
       ...offeredDiff(file)

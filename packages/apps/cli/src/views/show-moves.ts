@@ -89,20 +89,23 @@ function updateNote({ pairs }: FoundMoves): readonly string[] {
   const lines = pairs.flatMap(({ from, to, updates }) =>
     updates === undefined ? [] : `  ${nameOf(from)} -> ${nameOf(to)}: ${updates.join(", ") || "sensitivity"}`,
   );
-  return lines.length === 0 ? [] : ["These still have an update. Check that each is the same object:", ...lines];
+  return lines.length === 0
+    ? []
+    : ["After the move, the plan still updates these objects. Check that each is the same object:", ...lines];
 }
 
 function ignoredNote({ pairs }: FoundMoves): readonly string[] {
   const lines = pairs.flatMap(({ from, to, ignored }) =>
     ignored.length === 0 ? [] : `  ${nameOf(from)} -> ${nameOf(to)}: ${ignored.join(", ")}`,
   );
-  const heading = "These differ where changes are ignored, so no plan shows it. Check that each is the same object:";
+  const heading =
+    "These differ from their new configuration in attributes under ignore_changes, which no plan shows. Check that each is the same object:";
   return lines.length === 0 ? [] : [heading, ...lines];
 }
 
 function ambiguityNote({ from, to }: FoundMoves["ambiguous"][number]): readonly string[] {
   return [
-    "Ambiguous: these fit equally well. Write their moved blocks yourself, then run this again for their dependents.",
+    "Ambiguous: these old and new addresses match equally well. Write their moved blocks yourself, then run this command again to find the moves of what depends on them.",
     ...from.map((address) => `  from ${nameOf(address)}`),
     ...to.map((address) => `  to   ${nameOf(address)}`),
   ];
@@ -180,7 +183,7 @@ function obstacleNote(found: FoundMoves): readonly string[] {
     ...componentsThat("replaces", found).map(
       ({ from, to }) => `The component "${from}" may have been renamed to "${to}".`,
     ),
-    "These cannot move. After each is what would force its replacement:",
+    "These would be replaced even with a moved block, because of the arguments shown:",
     ...abridge(lines, mostObstacles).map((line) => `  ${line}`),
     "To keep an object, give such an argument its old value, and run this again.",
   ];
@@ -189,8 +192,8 @@ function obstacleNote(found: FoundMoves): readonly string[] {
 function decisionNote({ undecided }: FoundMoves): readonly string[] {
   const blocks = movedBlocksText(undecided).split("\n").filter(Boolean);
   const heading = [
-    "To decide: these fit, but nothing shows that each is the same object.",
-    "Copy the block of each one that is, then run this again for its dependents.",
+    "To decide: these may be renames, but nothing proves that the old and the new address are the same object.",
+    "For each real rename, copy its block into your code. Then run this command again to find the moves of what depends on it.",
   ];
   return blocks.length === 0 ? [] : [...heading, ...blocks];
 }

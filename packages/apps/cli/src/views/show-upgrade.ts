@@ -117,17 +117,21 @@ function closingSections(upgrade: Upgrade): readonly Section[] {
     : "Run the command for each";
   return [
     {
-      heading: "These defaults have changed. They are not undone, since a new default may be a fix:",
+      heading:
+        "The new release changes these defaults. No edit restores the old values, since a new default may be a fix:",
       lines: upgrade.changedDefaults.map(({ module, variable, from, to }) =>
         oneLine(`${module}: ${variable} ${from === undefined ? `is new, with ${to}` : `was ${from}, and is ${to}`}`),
       ),
     },
     {
       heading:
-        "These moves fit, but nothing shows that each is the same object. Add a moved block for each one that is:",
+        "These may be renames, but nothing proves that the old and the new address are the same object. Add a moved block for each real rename:",
       lines: upgrade.undecidedMoves.map(({ from, to }) => `${from} -> ${to}`),
     },
-    { heading: "Planned without the upgrade too:", lines: pendingLines(upgrade.pendingChanges) },
+    {
+      heading: "These changes are not caused by the upgrade, since the plan has them without it too:",
+      lines: pendingLines(upgrade.pendingChanges),
+    },
     {
       heading: "Unchecked, because their plans fail:",
       lines: [...failed].flatMap(([error, alike]) => [

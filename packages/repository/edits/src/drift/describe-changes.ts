@@ -140,7 +140,7 @@ function commentsToCheck({ drifted, comments }: ValueProgress, tracer: PlanTrace
 const onlyReported: LeftDrift = {
   reason: "reported",
   detail:
-    "The provider reports this change but plans nothing, so the next update of the object may undo it. Make the change in the code too.",
+    "The provider reports this drift but plans no change for it, so the next update of the object may undo it. Make the change in the code too.",
 };
 
 function asJson(value: Value): unknown {

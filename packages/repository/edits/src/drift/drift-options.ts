@@ -63,7 +63,7 @@ export function optionProblems({ mode = "normal", refresh, invoke, timings }: Re
   if (timings === true) return [timedDrift];
   const refused = [mode !== "normal" && mode, refresh === false && "refresh=false", invoke !== undefined && "invoke"];
   return refused.flatMap((name): readonly Diagnostic[] => {
-    const detail = `Drift is what a normal plan reads and would undo. Remove -${name}.`;
+    const detail = `The drift command needs a normal plan that refreshes every object. Remove -${name}.`;
     return name ? [{ severity: "error", summary: `Cannot use -${name} with drift`, detail }] : [];
   });
 }

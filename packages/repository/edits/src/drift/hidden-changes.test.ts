@@ -59,7 +59,10 @@ describe("an edit beside a change that leaves arguments unknown", () => {
     expect(files).toEqual([]);
     expect(changes[0]).toMatchObject({
       address: "acme_item.policy",
-      left: { reason: "object", detail: expect.stringMatching(/not proved.*module.app.acme_item.role.*drift again/) },
+      left: {
+        reason: "object",
+        detail: expect.stringMatching(/cannot verify.*module.app.acme_item.role.*drift again/),
+      },
       wider: { objects: ["module.app.acme_item.role (known after apply)"] },
     });
   });

@@ -98,7 +98,7 @@ export function describeSideEffects({ objects, hidden, environments }: SideEffec
   sentences.push(...doubtSentences("An edit here", environments));
   if (hidden.length > 0)
     sentences.push(
-      `The edit is not proved, because it reaches an argument of ${listed(hidden)} that is known only after apply.`,
+      `A plan cannot verify the edit, because it affects an argument of ${listed(hidden)} that is known only after apply.`,
       "Keep, ignore or apply the plan's other changes first, and run drift again.",
     );
   return sentences.join(" ");

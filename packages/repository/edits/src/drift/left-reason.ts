@@ -37,7 +37,7 @@ export function reasonValueWasNotKept(
   if (rivals.length > 0)
     return {
       reason: "rival",
-      detail: `The value includes the work of ${abridge(rivals, 3).join(", ")}. Manage it in only one of these blocks, or ignore it here.`,
+      detail: `The value is also managed by ${abridge(rivals, 3).join(", ")}. Manage it in only one of these blocks, or ignore it here.`,
     };
   if (isToolTimestamp(outside))
     return {
@@ -67,7 +67,7 @@ function explainWhyNotEditable({ reason, name }: Pick<DeadEnd, "reason" | "name"
     secret: "The value is sensitive, or comes from a sensitive value.",
     given: `The value comes from var.${name}, which is not set in a file.`,
     reference: `The value comes from ${name}.`,
-    condition: `Keeping it would change the result of a condition${name ? ` on ${name}` : ""}, which is left to a person.`,
+    condition: `Keeping it would change the result of a condition${name ? ` on ${name}` : ""}, so decide yourself how to edit the code.`,
     operand: `The value is computed from ${name}, which other code reads too.`,
     program: "The value is written in a TypeScript program.",
     generated: "The value is written in a generated file.",

@@ -47,7 +47,7 @@ export function settlingBlocks(reached: readonly Pick<Reached, "rootBlocks">[]):
 /** The lines of a message that show these blocks. */
 export function rootBlockLines(blocks: readonly RootBlock[]): readonly string[] {
   return blocks.flatMap(({ file, text }) => [
-    `To settle the doubt, add this to ${withSlashes(path.relative(".", file))}, and correct its values:`,
+    `So that this can be checked, add this to ${withSlashes(path.relative(".", file))}, and correct its values:`,
     ...text.split("\n").map((line) => `  ${line}`),
   ]);
 }

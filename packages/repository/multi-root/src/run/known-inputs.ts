@@ -67,7 +67,7 @@ async function reloadWithKnownInputs(
 }
 
 function secretInputError(variable: string): Diagnostic {
-  const detail = `var.${variable} gets an input which is secret, and known would lose that mark. Use compute.`;
+  const detail = `var.${variable} gets an input which is secret, and known would return it as a plain value. Use compute.`;
   return rootError("Secret input is read by known", detail);
 }
 

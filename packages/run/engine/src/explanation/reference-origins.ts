@@ -100,13 +100,21 @@ function definedBy(
     {
       name,
       ...source,
-      // A constant can be a password that reaches this attribute only as a digest, and a write-only argument as it is.
-      ...(isConstant(part.expression) && { mayBeSecret: true }),
+      ...(isConstant(part.expression) && constantTraits(part.expression)),
       ...(isReference && { role: "none" }),
       changes: [],
       from: origins,
     },
   ];
+}
+
+/**
+ * A constant can be a password that reaches this attribute only as a digest, and a write-only argument as it is.
+ * A literal `true` or `false` cannot, so its line is quoted.
+ */
+function constantTraits(constant: Expression): Pick<Origin, "isBoolLiteral" | "mayBeSecret"> {
+  const isBool = constant.kind === "literal" && constant.value.type.kind === "bool";
+  return isBool ? { isBoolLiteral: true } : { mayBeSecret: true };
 }
 
 function variableOrigins(name: string, selector: Selector, place: ExpressionContext, trace: Trace): readonly Origin[] {

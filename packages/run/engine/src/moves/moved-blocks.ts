@@ -158,7 +158,7 @@ class Draft {
     return this.#misplaced()
       .slice(0, 1)
       .map(({ from, target = from }) => {
-        const detail = `${nameOf(from)} belongs at ${nameOf(target)}, but a new moved block would conflict with those that exist or that count implies. ${cause}\n\nDelete the moved blocks that every state has been through, or use "state mv".`;
+        const detail = `${nameOf(from)} belongs at ${nameOf(target)}, but a new moved block would conflict with those that exist or that count implies. ${cause}\n\nDelete the moved blocks that have been applied to every state, or use "state mv".`;
         return errorAt(undefined, "Cannot write the moved blocks", detail);
       });
   }

@@ -34,7 +34,8 @@ function evaluateSize(expression: Expression, scope: RuleScope): number | undefi
   const isNumber = !isConversionError(converted) && converted.kind === "known";
   const size = isNumber ? toSafeInteger(asNumber(converted)) : undefined;
   if (size !== undefined && size > 0) return size;
-  const detail = "rollout is the number of members that change at a time. It must be a whole number, 1 or more.";
+  const detail =
+    "rollout is the number of resource or module instances that change at a time. It must be a whole number, 1 or more.";
   scope.diags.add(invalidRule(expression.range, detail));
   return undefined;
 }

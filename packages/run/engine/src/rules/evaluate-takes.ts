@@ -14,7 +14,7 @@ export function evaluateTakes({ takes }: LifecycleRuleConfig, scope: RuleScope):
   const nanoseconds = isText ? parseDuration(asString(value)) : undefined;
   if (typeof nanoseconds === "bigint" && nanoseconds >= 0n) return { takesMs: Number(nanoseconds) / nanosecondsPerMs };
   const detail =
-    'takes is about how long a change of the object takes. Write a positive duration with a unit, such as "45s", "9m" or "1h30m".';
+    '"takes" estimates how long a change of the object lasts. Write a positive duration with a unit, such as "45s", "9m" or "1h30m".';
   scope.diags.add(invalidRule(takes.range, detail));
   return {};
 }

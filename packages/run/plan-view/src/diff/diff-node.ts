@@ -40,7 +40,7 @@ export const hiddenValue = "(sensitive value)";
 export const formattingNote = "only formatting, comments or key order differ";
 
 export function copyNote(argument: string): string {
-  return `(follows ${argument})`;
+  return `(includes the changes shown in ${argument})`;
 }
 
 export type DiffShape =

@@ -9,7 +9,9 @@ import { renderPrimitive } from "./render-primitive.js";
 export function renderNode(node: DiffNode, context: RenderContext): string {
   const text = renderValue(node, context);
   if (node.copyOf !== undefined)
-    return text.startsWith("{}") ? text.replace("{}", copyNote(node.copyOf)) : `${text} # also follows ${node.copyOf}`;
+    return text.startsWith("{}")
+      ? text.replace("{}", copyNote(node.copyOf))
+      : `${text} # also includes the changes shown in ${node.copyOf}`;
   return node.movedFrom === undefined ? text : `${text} /* moved from index ${node.movedFrom} */`;
 }
 

@@ -42,7 +42,7 @@ export function withDoubt(step: CauseStep): CauseStep {
   return step.isData || statesDoubt(step) ? step : { ...step, text: `${step.text} ${doubt}`.trimStart() };
 }
 
-const doubt = "(may be the cause)";
+const doubt = "(may be what changed)";
 
 export function statesDoubt({ text }: CauseStep): boolean {
   return text.endsWith(doubt);

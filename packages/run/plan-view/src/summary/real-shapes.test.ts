@@ -59,7 +59,9 @@ it("gives each computed copy one line", () => {
     after_unknown: { metadata: true, object: { default: true } },
   };
   expect(linesOf(change)).toEqual(["a.b: v.tag 1 → 2"]);
-  expect(renderMarkdown(planOf(change))).toMatch(/metadata = \(known after apply\)\n! +object += \(follows v\)\n/);
+  expect(renderMarkdown(planOf(change))).toMatch(
+    /metadata = \(known after apply\)\n! +object += \(includes the changes shown in v\)\n/,
+  );
   expect(buildPageData(planOf(change)).rows.map(({ path }) => path)).toEqual(["v.kind", "v.tag", "metadata", "object"]);
 });
 

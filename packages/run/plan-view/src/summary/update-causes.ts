@@ -28,7 +28,7 @@ export function outsideCauses(items: readonly ReviewItem[]): readonly OutsideCau
       return { text: `${outsideWords[fate]}: the object was deleted or replaced`, leaves: [], sources: [] };
     const causes = items.flatMap((item) => item.causes().filter(isWanted));
     const hasRivals = causes.every(({ steps }) => steps?.some(({ isAdvice }) => isAdvice));
-    const text = hasRivals ? "undoes another block's work" : outsideWords[fate];
+    const text = hasRivals ? "undoes what another resource sets" : outsideWords[fate];
     return { text, leaves: leafPhrases(items, isWanted), sources: sourcesOf(items, isWanted) };
   });
 }

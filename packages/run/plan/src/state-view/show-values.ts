@@ -8,11 +8,13 @@ import { childrenOf, formatSteps, isEmpty, type Steps, textOf } from "./value-pa
 type HidingReason = "sensitive" | "oldRelease" | "derived" | "unmarked" | "lostRecord";
 
 const notes: Readonly<Record<Exclude<HidingReason, "sensitive">, string>> = {
-  oldRelease: "Attributes are hidden, because a state from a release before 1.8 does not mark all of its secrets.",
+  oldRelease:
+    "Attributes are hidden, because a state from a release before 1.8 does not record all of the values that are sensitive.",
   derived: "Some values are hidden, because they may come from a remote state's secret or from a copy of a secret.",
   lostRecord:
     "Values are hidden, because the record of which ones come from secrets cannot be read, or no longer goes back so far.",
-  unmarked: "Values are hidden, because a workspace's sensitive variables leave no marks in its state.",
+  unmarked:
+    "Values are hidden, because the state does not record which of them come from the workspace's sensitive variables.",
 };
 
 /** A part of a value that is not divided further. */

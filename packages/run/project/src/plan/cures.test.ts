@@ -151,7 +151,7 @@ describe("a change that takes a rule away", () => {
     const { plan } = await applied(main());
     const summary = await oneLine(await plan());
     expect(summary).toContain("Note: demo_firewall.web: the change of rule undoes the work of demo_rule.metrics.");
-    expect(summary).toContain("undoes another block's work: rule -");
+    expect(summary).toContain("undoes what another resource sets: rule -");
     expect(await oneLine(await plan(main("lifecycle { ignore_changes = [rule] }")))).toContain("No changes");
   });
 

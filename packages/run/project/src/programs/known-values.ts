@@ -35,9 +35,11 @@ export async function knownValues(
     if (variable === undefined)
       throw new Error(`var.${name} is not declared. Declare it before this line, or in an HCL file.`);
     if (variable.sensitive || variable.ephemeral)
-      throw new Error(`var.${name} is secret, and known would lose that mark. Use compute.`);
+      throw new Error(`var.${name} is secret, and known would return it as a plain value. Use compute.`);
     if (options.secretVariables?.has(name) || sensitiveInputsOf(options.variables).has(name))
-      throw new Error(`var.${name} gets an input which is secret, and known would lose that mark. Use compute.`);
+      throw new Error(
+        `var.${name} gets an input which is secret, and known would return it as a plain value. Use compute.`,
+      );
     names.add(name);
     const diags = new DiagnosticList();
     const given = options.knownVariables?.get(name);

@@ -115,7 +115,7 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
       return step(`the provider recomputes ${cause.paths.map(attributeName).join(", ")}`);
     case "noPlace":
       return step(
-        cause.reason === undefined ? "the configuration has no place for it" : reasonWords[cause.reason],
+        cause.reason === undefined ? "it is no longer in the configuration" : reasonWords[cause.reason],
         at(cause.written),
       );
     case "rule":
@@ -218,7 +218,10 @@ function writtenSteps(written: Written | undefined, lookup: SourceLookup): reado
 }
 
 /** It stands in place of the settings where the cause begins, so the short views show it too. */
-const notTraced: CauseStep = { text: "not traced: the plan has too much to follow", isSetting: true };
+const notTraced: CauseStep = {
+  text: "not traced, because the plan is too large to follow every value to its source",
+  isSetting: true,
+};
 
 /** Uncertain origins stand under one heading, which also covers everything below them. */
 function originSteps(origins: readonly Origin[], sources: SourceLookup): readonly CauseStep[] {
@@ -267,7 +270,7 @@ function originStep(origin: Origin, lookup: SourceLookup): CauseStep {
 /** An uncertain origin stands under a heading that says so. The setting of a fallback states its own doubt. */
 function withDoubtOf({ isUncertain, isFallback }: Origin, line: CauseStep): CauseStep {
   if (!isUncertain && !isFallback) return line;
-  const text = line.isSetting && !isUncertain ? `${line.text} (may be the cause)` : line.text;
+  const text = line.isSetting && !isUncertain ? `${line.text} (may be what changed)` : line.text;
   return { isUncertain: true, ...line, text };
 }
 
@@ -283,7 +286,7 @@ const evidenceWords: Readonly<Record<NonNullable<DataPlace["evidence"]>, string>
 function dataStep({ filename, line, evidence }: DataPlace, isUncertain = false): CauseStep {
   return {
     location: escapeLine(line === undefined ? filename : `${filename}:${line}`),
-    text: `${evidence ? evidenceWords[evidence] : ""}${isUncertain ? " (may be the cause)" : ""}`.trimStart(),
+    text: `${evidence ? evidenceWords[evidence] : ""}${isUncertain ? " (may be what changed)" : ""}`.trimStart(),
     isSetting: true,
     isData: true,
     ...(evidence && { hasNewValue: true }),

@@ -15,7 +15,7 @@ function doubted(origin: CauseStep): CauseStep {
   const steps = origin.steps.map((step) => {
     if (!step.isSetting) return doubted(step);
     const statesDoubt = step.isData || step.isUncertain;
-    return isCertain || statesDoubt ? step : { ...step, text: `${step.text} (may be the cause)` };
+    return isCertain || statesDoubt ? step : { ...step, text: `${step.text} (may be what changed)` };
   });
   return { ...origin, steps };
 }

@@ -52,7 +52,12 @@ export function secretInPlan(plan: Plan, project: ShownProject, schemas: SchemaC
   if (received !== undefined) return `var.${received}`;
   const shown = { ...hideConcealed(plan), priorState: shownState(plan.priorState, project, schemas) };
   const marked = secretInPlanDocument(planDocument(shown, project.root, schemas, project.dialect).value, schemas);
-  return marked ?? (documentHasOldValues(plan, project) ? "old values that have no record of marks" : undefined);
+  return (
+    marked ??
+    (documentHasOldValues(plan, project)
+      ? "old values, of which the state does not record whether they are sensitive"
+      : undefined)
+  );
 }
 
 /** Finds only what `document` itself, or one of `schemas`, calls sensitive. */

@@ -95,7 +95,7 @@ function earlyLines(roots: readonly MeasuredRoot[]): readonly string[] {
   );
   return [
     "",
-    "Of these, roots made the following while they waited for others. Their plan and bound leave them out:",
+    'Roots made these reads early, while they waited for other roots. The columns "plan" and "bound" do not include them:',
     "",
     ...table([["reads", "sum", ""], ...rows, row("in all", early)]),
   ];

@@ -8,7 +8,7 @@ const brakeCauses = {
 };
 
 export function describeBrake({ afterMs, limit, cause }: NonNullable<PlanTimings["brake"]>): string {
-  return `After ${seconds(afterMs)} seconds, the brake returned the plan to ${limit} at once: ${brakeCauses[cause]}.`;
+  return `After ${seconds(afterMs)} seconds, the plan went back to ${limit} reads at once: ${brakeCauses[cause]}.`;
 }
 
 /** `subject` names the reads. */

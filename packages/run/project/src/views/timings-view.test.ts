@@ -36,7 +36,7 @@ it("gives the limits of a wide plan, and the time and cause of its brake", () =>
          100     30.0           in all
 
     With 24 at once, and 10 for one service, these reads need at least 3.0 seconds.
-    After 1.5 seconds, the brake returned the plan to 10 at once: reads became slow, as they do when a service throttles them.
+    After 1.5 seconds, the plan went back to 10 reads at once: reads became slow, as they do when a service throttles them.
     "
   `);
   expect(timingsJson(braked)).toMatchObject({
@@ -68,7 +68,7 @@ it("sums up the roots and rounds of a run", () => {
          150     50.0     0.33  aws_iam_role
          150     50.0           in all
 
-    [network] After 1.5 seconds, the brake returned the plan to 10 at once: reads became slow, as they do when a service throttles them.
+    [network] After 1.5 seconds, the plan went back to 10 reads at once: reads became slow, as they do when a service throttles them.
     With read_parallelism = 25 in landform.hcl, the reads of app would need at least 0.8 seconds, unless a service throttles them.
 
     The chain that ended last in each apply:

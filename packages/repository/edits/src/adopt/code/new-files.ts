@@ -77,11 +77,11 @@ const unreadStatesWarning: Diagnostic = {
   severity: "warning",
   summary: "The new code needs a review",
   detail:
-    'No tool loads the new files yet, because a state that was not read may manage their objects. Check that none does, and remove ".review" from their names.',
+    'The new files end in ".review", so plans ignore them for now. A state that was not read may manage their objects. Check that none does, and remove ".review" from their names.',
 };
 
 function otherEnvironmentsWarning(others: readonly Reached[], advice: string): Diagnostic {
-  const warning = `No tool loads the new files yet, because ${abridge(namesOf(others), 10).join(", ")} would import the same objects. ${advice}`;
+  const warning = `The new files end in ".review", so plans ignore them for now. Otherwise ${abridge(namesOf(others), 10).join(", ")} would import the same objects. ${advice}`;
   const detail = [warning, ...doubtParagraphs("The files", others)].join("\n\n");
   return { severity: "warning", summary: "The new code is for one environment", detail };
 }

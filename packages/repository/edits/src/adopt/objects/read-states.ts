@@ -80,6 +80,6 @@ async function readWorkspaces(project: Project, root: string, except: string | u
 
 function unreadWarning(unread: ReadStates["unread"]): Diagnostic {
   const lines = unread.map(([name, reason]) => `${name}: ${reason}`);
-  const detail = `Objects that these states manage are taken for unmanaged. Make the states readable, or check the result against them.\n\n${abridge(lines, 10).join("\n")}`;
+  const detail = `The states below could not be read, so objects that they manage may be listed as unmanaged. Make the states readable, or check the result against them.\n\n${abridge(lines, 10).join("\n")}`;
   return { severity: "warning", summary: "Some states were not read", detail };
 }

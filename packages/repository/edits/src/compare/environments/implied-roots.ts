@@ -60,13 +60,13 @@ export function impliedRoots(found: readonly FoundEnvironment[], shared: SharedS
 }
 
 const afterValues =
-  "No root block is printed after -var, because a block would lack that value or freeze it. To get blocks, set it in a variable file or as TF_VAR_NAME.";
+  "No root block is suggested for landform.roots.hcl, because it would omit or hard-code the value that you passed with -var. To get one, set that value in a variable file or as TF_VAR_NAME, and compare again.";
 const sharedState =
-  "No root block is printed for environments of different roots that have one state. Declare only the one that owns it.";
+  "No root block is suggested for landform.roots.hcl, because environments of different root modules use the same state. Declare only the one that owns it.";
 const otherValues =
-  "No root block is printed where the roots file's variables or inputs would give other values than were compared. Write it yourself.";
+  "No root block is suggested for landform.roots.hcl, because the variables or inputs in that file would give other values than were compared. Write the block yourself.";
 const otherState =
-  "No root block is printed where the state is located by your last init, or by an argument that may hold a credential. Pass a backend file instead.";
+  "No root block is suggested for landform.roots.hcl, because the state's location comes from your last init, or from an argument that may hold a credential. To get one, pass a file with -backend-config.";
 
 /** A root without environments keeps the arguments of its last `init`, unless its block names others. */
 function refusalOf({ values, withheld, locatesState, getsOtherValues }: BlockArguments, isAlone: boolean) {

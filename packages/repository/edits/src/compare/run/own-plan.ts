@@ -80,4 +80,5 @@ function additionsIn({ changes, exact }: Plan): readonly string[] {
   return deletes && exact !== true ? [...conditional, aroundDeletions] : conditional;
 }
 
-const aroundDeletions = "If needed, a deletion is retried, and a new object waits until its name is free.";
+const aroundDeletions =
+  "A deletion that fails is retried after the updates that may unblock it, and a new object waits for the deletion of one with the same name.";

@@ -34,7 +34,7 @@ export async function checkUpdates(
   const addresses = found.map(({ address }) => address).toSorted();
   const lines = found.map(({ address, damage }) => formatDamage(address, damage)).toSorted();
   const detail = [
-    "The provider reported success, but a read afterwards shows:",
+    "The provider reported that the update succeeded, but a refresh afterwards shows:",
     lines.join("\n"),
     explain(addresses),
     acceptAdvice(addresses, run),

@@ -32,5 +32,5 @@ export function acceptAdvice(addresses: readonly string[], { plan, context }: Ap
     mostCommands,
   );
   const outcome = plan.exact === true ? "warns" : "fails";
-  return `Every apply ${outcome} until a read shows each object as declared. If an attribute may differ, add it to ignore_changes. To accept an object as it is instead, run:\n\n  ${commands.join("\n  ")}`;
+  return `Every apply ${outcome} until a refresh shows that each of these objects matches its configuration. If an attribute is allowed to differ, add it to ignore_changes. To accept an object as it is instead, run:\n\n  ${commands.join("\n  ")}`;
 }

@@ -33,7 +33,7 @@ export function replaceWithSuffixes(
   const suffixes = createdFirst.flatMap((change) => objectsReadBy(change, blocks, run)).filter(hasKeepers);
   const command = `  ${replaceCommand([...new Set([...changes, ...suffixes].map(formatObject))], run)}`;
   if (suffixes.length === 0) return command;
-  return `${command}\n\nThis also renews the random values that a successor needs for a free name. Check the plan for other objects that use them.`;
+  return `${command}\n\nThis command also replaces the random values that the object uses, so that the new object does not get the name of the old one. Check the plan for other objects that use them.`;
 }
 
 /**

@@ -34,7 +34,7 @@ export async function checkSubstituteUpdates(
 const causes = {
   substituteUpdate: "The plan showed a replacement, and the apply tried an update instead.",
   overtaken:
-    "This update takes a value from an object whose planned replacement was still undecided, so the two may have collided.",
+    "This update uses a value of another object, and ran before the apply had decided whether to replace that object. The update may have failed for that reason.",
   suffix: "This object uses a random value whose planned replacement was skipped, so its name may still be taken.",
 };
 

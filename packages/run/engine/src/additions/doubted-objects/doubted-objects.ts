@@ -121,7 +121,7 @@ async function lookFor(
 }
 
 export function stillExists(name: string, problem: string, range?: SourceRange): Diagnostic {
-  const detail = `The plan took ${name} for deleted, because the settings of its provider were not known yet. It exists, and ${problem}. It stays in the state: plan and apply again. With -rounds, one command does both.`;
+  const detail = `The plan assumed that ${name} had been deleted, because the settings of its provider were not known yet. It exists, and ${problem}. It stays in the state: plan and apply again. With -rounds, one command does both.`;
   return errorAt(range, "Object still exists", detail);
 }
 

@@ -41,7 +41,7 @@ export function restoreDoubtedObjects({ refreshed, previousRun }: PlanResults, {
 export function doubtWarning(results: PlanResults, notes: AddedNotes): readonly Diagnostic[] {
   const names = findDoubtedObjects(results, notes).map(formatObject);
   if (names.length === 0) return [];
-  const detail = `This plan takes these objects for deleted, but the settings of their provider are not known yet, so it may have looked in the wrong place: ${abridge(names, 10).join(", ")}. To keep them in the state, apply the source of those settings first with -target, or use -rounds.`;
+  const detail = `This plan assumes that these objects have been deleted, but the settings of their provider are not known yet, so it may have looked in the wrong place: ${abridge(names, 10).join(", ")}. To keep them in the state, apply the source of those settings first with -target, or use -rounds.`;
   return [warningAt(undefined, "Objects may still exist", detail)];
 }
 

@@ -134,16 +134,16 @@ describe("an apply that replaces a parent", () => {
   test("says what it saw, and prints no trigger", async () => {
     const { diagnostics } = await edit(db + grant + block("group", "member = svc_item.db.label"));
     expect(diagnostics[0].detail).toMatchInlineSnapshot(`
-      "After the replacement of svc_item.db, a read of the dependent objects shows:
+      "After the replacement of svc_item.db, a refresh of the dependent objects shows:
 
         svc_item.grant: gone
         svc_item.group: differs now in member
 
-      To make them as declared, apply again with the same variables:
+      To make them match the configuration, apply again with the same variables:
 
         landform apply
 
-      Every apply fails until a read shows each object as declared. If an attribute may differ, add it to ignore_changes. To accept an object as it is instead, run:
+      Every apply fails until a refresh shows that each of these objects matches its configuration. If an attribute is allowed to differ, add it to ignore_changes. To accept an object as it is instead, run:
 
         landform state recover -discard 'svc_item.grant'
         landform state recover -discard 'svc_item.group'

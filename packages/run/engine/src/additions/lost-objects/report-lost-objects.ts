@@ -38,14 +38,14 @@ export function reportLostObjects(
   const parents = new Set(lost.map(({ parent }) => formatObject(parent)));
   for (const address of addresses) parents.delete(address);
   const detail = [
-    `After the replacement of ${abridge([...parents], 5).join(", ")}, a read of the dependent objects shows:`,
+    `After the replacement of ${abridge([...parents], 5).join(", ")}, a refresh of the dependent objects shows:`,
     abridge(
       lost.map(({ change, damage }) => formatDamage(formatObject(change), damage)),
       mostLines,
     ).join("\n"),
     isRestoredNext
-      ? "The next round plans to make them as declared."
-      : `To make them as declared, apply again with the same variables${hasReadAll(run) ? "" : ", and with a full refresh"}:\n\n  ${command}\n\n${acceptAdvice(addresses, run)}`,
+      ? "The next round plans to make them match the configuration."
+      : `To make them match the configuration, apply again with the same variables${hasReadAll(run) ? "" : ", and with a full refresh"}:\n\n  ${command}\n\n${acceptAdvice(addresses, run)}`,
     'If this happens with every replacement, see "Objects that vanish with a replaced parent" in the guide docs/guides/protecting-resources.md.',
   ].join("\n\n");
   const isAnyGone = lost.some(({ damage }) => damage.kind === "gone");

@@ -40,7 +40,8 @@ export async function cutRound(
   const mustShareRound = hasErrors(found) || (await maySplitEphemeral(round));
   if (mustShareRound)
     notes.reasonNotToWait = "a trigger or an ephemeral value ties their objects to the source of those settings";
-  else if (held.length > 0) notes.reasonNotToWait = "a data source needs a deletion that would wait with them";
+  else if (held.length > 0)
+    notes.reasonNotToWait = "a data source waits for a deletion that would be deferred with them";
   else notes.reasonNotToWait = repeatedSource(round, needed);
 }
 

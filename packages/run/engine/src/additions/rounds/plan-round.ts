@@ -26,7 +26,7 @@ export async function planRound(
   const isMisled =
     hasErrors(round.diagnostics) && walked !== undefined && findDoubtedObjects(walked.results, walked.notes).length > 0;
   if (hasErrors(diagnostics) || isMisled) return round;
-  const detail = `Providers cannot wait for their settings, because ${reason}. They have planned with unknown settings, as they do without rounds. Check that they have not used a default region or cluster.`;
+  const detail = `Some provider settings are not known until apply. The resources of those providers could not be deferred to a later round, because ${reason}. So they were planned with unknown settings, as they are without -rounds. Check that they have not used a default region or cluster.`;
   return {
     value,
     diagnostics: [...diagnostics, warningAt(undefined, "Planned with unknown provider settings", detail)],

@@ -60,12 +60,13 @@ function warning(collision: Collision): Diagnostic {
 }
 
 function adviceFor({ touched, other, kind }: Collision): string {
-  const check = "The apply then checks that the second still exists.";
-  if (kind === "allowed") return `allow_shared_destroy lets this plan destroy the first. ${check}`;
+  const check = "The apply then checks that the object at the second address still exists.";
+  if (kind === "allowed")
+    return `allow_shared_destroy in landform.hcl lets this plan destroy the object at the first address. ${check}`;
   if (kind === "replaced")
     return `Replacing the first deletes the object and its data for both. ${check} To avoid this, declare the object only once.`;
   if (touched.fate === "destroyed")
-    return `This plan destroys the first. ${check} If they are one, remove the first with "state rm" instead.`;
+    return `This plan destroys the first. ${check} If they are the same object, remove the first address with "state rm" instead.`;
   return touched.fate === "created" || other.fate === "created"
     ? "The creation will fail or overwrite the other. Give each its own name, or declare the object only once."
     : "Each can undo the changes of the other. Remove one of them, and the next plan shows how to keep the object.";
@@ -75,7 +76,7 @@ function refusal({ touched, other }: Collision, all: readonly Collision[], diale
   const module = deletedModuleOf(touched);
   const group = module === undefined ? "its block's instances" : `the objects in ${module}`;
   const rest = all.length > 1 ? ` The same holds for ${all.length - 1} more of ${group}.` : "";
-  const problem = `This plan would destroy ${described(touched)}, but ${described(other)} is the same remote object and goes on holding it.${rest}`;
+  const problem = `This plan would destroy ${described(touched)}, but ${described(other)} is the same remote object and is still in the configuration.${rest}`;
   const place = touched.root.name === undefined ? "" : ` in ${touched.root.name}`;
   const addresses = all.map((each) => shellWord(formatAbsResourceInstance(each.touched.previousAddress)));
   const command = commandFor({ ...dialect.target, root: touched.root.name ?? dialect.target?.root });

@@ -126,7 +126,7 @@ it.each([
 ])("only names a block that %s", async (_, code) => {
   const [detail] = await warnings(settings + code, "pq", "qp");
   expect(movesIn(detail)).toBe("a0>a2 a1>a0 a2>a1");
-  expect(detail).toMatch(/leaves out \S*test_object\.b\./);
+  expect(detail).toMatch(/do not cover \S*test_object\.b\./);
 });
 
 it.each([

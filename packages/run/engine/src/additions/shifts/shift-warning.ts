@@ -34,7 +34,7 @@ export function shiftWarning(
   const paragraphs = [
     problem(first, shifted),
     doubtful.length > 0 &&
-      `The cure below leaves out ${doubtful.map(({ address }) => address).join(", ")}. If such a block's objects belong to the same items, move them in the same way before you apply.`,
+      `The steps below do not cover ${doubtful.map(({ address }) => address).join(", ")}. If such a block's objects belong to the same items, move them in the same way before you apply.`,
     ...remedies(shifted, config, commandFor(dialect.target)),
     numbered.length > 0 &&
       `Also give each item the value that it has now for ${listed(numbered)}, which would otherwise stay with the index.`,

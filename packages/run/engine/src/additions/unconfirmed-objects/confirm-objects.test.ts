@@ -37,21 +37,21 @@ describe("after an ignored update", () => {
   test("the plan names the object, and the error gives both ways out", async () => {
     const { diagnostics } = await (await failed()).again(noRefresh);
     expect(diagnostics.map(({ detail }) => detail).join("\n---\n")).toMatchInlineSnapshot(`
-      "An earlier apply found these objects wrong:
+      "An earlier apply found that these objects were missing or did not match their configuration:
 
         svc_item.disk: differed in size
 
-      An apply that keeps them reads them last, and fails unless they are as declared.
+      An apply that does not destroy them refreshes them at its end, and fails unless they match their configuration.
       ---
-      An earlier apply found these objects wrong, and no read has confirmed them since:
+      An earlier apply found that these objects were missing or did not match their configuration, and no refresh has shown them to be correct since:
 
         svc_item.disk: differs now in size
 
-      An update does not change these values. Declare those that the object has, or replace it, which destroys the present object:
+      The provider's update does not change these values. Set them in the configuration to what the object has now, or replace the object, which destroys the present object:
 
         landform apply -replace=svc_item.disk
 
-      Every apply fails until a read shows each object as declared. If an attribute may differ, add it to ignore_changes. To accept an object as it is instead, run:
+      Every apply fails until a refresh shows that each of these objects matches its configuration. If an attribute is allowed to differ, add it to ignore_changes. To accept an object as it is instead, run:
 
         landform state recover -discard 'svc_item.disk'"
     `);

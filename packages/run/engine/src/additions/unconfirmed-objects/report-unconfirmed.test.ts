@@ -102,12 +102,20 @@ describe("an object that cannot be read", () => {
 });
 
 test.for([
-  [{}, "An apply that keeps them reads them last, and fails unless they are as declared.", true],
-  [{ exact: true }, "An apply that keeps them reads them last, and warns unless they are as declared.", true],
+  [
+    {},
+    "An apply that does not destroy them refreshes them at its end, and fails unless they match their configuration.",
+    true,
+  ],
+  [
+    { exact: true },
+    "An apply that does not destroy them refreshes them at its end, and warns unless they match their configuration.",
+    true,
+  ],
   [{ changes: [] }, "This plan does not check them. An apply that includes them does.", false],
 ])("a plan with %j says what its apply does about an object that was gone", ([members, outcome, checksAll]) => {
   expect(unconfirmedWarning(runWith([listed("sharedObject", { attributes: [] })], members).plan)).toMatchObject({
-    detail: `An earlier apply found these objects wrong:\n\n  test_a.a: was gone\n\n${outcome}`,
+    detail: `An earlier apply found that these objects were missing or did not match their configuration:\n\n  test_a.a: was gone\n\n${outcome}`,
     extra: { kind: "unconfirmedObjects", checksAll },
   });
 });

@@ -49,7 +49,7 @@ function report(
 ): LossReport {
   const addresses = objects.map(({ change }) => formatObject(change));
   const detail = [
-    "An earlier apply found these objects wrong, and no read has confirmed them since:",
+    "An earlier apply found that these objects were missing or did not match their configuration, and no refresh has shown them to be correct since:",
     abridge(
       objects.map((object) => formatLine(object, run)),
       mostLines,
@@ -87,7 +87,7 @@ function repairAdvice(
 ): string {
   const differing = objects.filter(({ reading }) => reading.kind === "differs").map(({ change }) => change);
   if (cause === "ignoredUpdate" && differing.length > 0)
-    return `An update does not change these values. Declare those that the object has, or replace it, which destroys the present object:\n\n${replaceWithSuffixes(differing, vertices, run)}`;
+    return `The provider's update does not change these values. Set them in the configuration to what the object has now, or replace the object, which destroys the present object:\n\n${replaceWithSuffixes(differing, vertices, run)}`;
   const command = `${commandFor(run.context.dialect.target)} apply${run.plan.deferred.length > 0 ? " -rounds" : ""}`;
-  return `To make them as declared, apply again with the same variables, and with a full refresh:\n\n  ${command}`;
+  return `To make them match the configuration, apply again with the same variables, and with a full refresh:\n\n  ${command}`;
 }

@@ -17,11 +17,11 @@ export function unconfirmedWarning(plan: Plan): Diagnostic {
   });
   const outcome = plan.exact === true ? "warns" : "fails";
   const detail = [
-    "An earlier apply found these objects wrong:",
+    "An earlier apply found that these objects were missing or did not match their configuration:",
     abridge(lines, mostLines).join("\n"),
     covered.size === 0
       ? "This plan does not check them. An apply that includes them does."
-      : `An apply that keeps them reads them last, and ${outcome} unless they are as declared.`,
+      : `An apply that does not destroy them refreshes them at its end, and ${outcome} unless they match their configuration.`,
   ].join("\n\n");
   const extra = { kind: "unconfirmedObjects", checksAll: covered.size === lines.length } as const;
   return { ...warningAt(undefined, "Objects are unconfirmed", detail), extra };

@@ -105,11 +105,11 @@ function overridingFiles(uses: readonly FileUse[], found: readonly Finding[]): r
 }
 
 /** Only a constant or an input is a source. Other values end a trace because their origins are listed elsewhere. */
-function explainsChange({ hasNewValue, mayBeSecret, role, changes, changedOutside }: Origin): boolean {
+function explainsChange({ hasNewValue, mayBeSecret, isBoolLiteral, role, changes, changedOutside }: Origin): boolean {
   return (
     changes.length > 0 ||
     changedOutside === true ||
-    (hasNewValue === true && (mayBeSecret === true || role === "input"))
+    (hasNewValue === true && (mayBeSecret === true || isBoolLiteral === true || role === "input"))
   );
 }
 

@@ -146,7 +146,7 @@ describe("takes", () => {
   it.each(['"soon"', '"9"', "9", '"-1m"', '""', "null", '["9m"]'])("refuses the duration %s", async (value) => {
     const rules = `lifecycle "test_slow.cluster" {\n takes = ${value}\n}`;
     expect(await new TimedCloud().apply(files(chain(), rules))).toMatch(
-      /^error: landform.hcl:2.*Invalid lifecycle rule; takes is about/,
+      /^error: landform.hcl:2.*Invalid lifecycle rule; "takes" estimates/,
     );
   });
 });

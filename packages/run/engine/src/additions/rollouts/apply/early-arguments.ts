@@ -53,7 +53,7 @@ export class EarlyArguments {
     const lines = outdated.map(
       ({ step, names }) => `${formatAbsResourceInstance(step.change.address)}: ${names.join(", ")}`,
     );
-    const detail = `All planned changes are made. But these objects changed before later members did, and have the old values of those:\n\n  ${abridge(lines, 10).join("\n  ")}\n\nTo update them, run "${commandFor(context.dialect.target)} apply" again. To avoid this, give their block its own rollout, below that of the members.`;
+    const detail = `All planned changes are made. But these objects were changed in an early wave of the rollout, so they still have old values from instances that changed in a later wave:\n\n  ${abridge(lines, 10).join("\n  ")}\n\nTo update them, run "${commandFor(context.dialect.target)} apply" again. To avoid this, give their block its own rollout, below that of the members.`;
     return [errorAt(first.step.resource.config.range, "Objects have old values of other members", detail)];
   }
 

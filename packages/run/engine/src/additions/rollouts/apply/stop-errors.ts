@@ -23,7 +23,7 @@ export function failedWave(
   const paragraphs: string[] = [];
   if (unchecked.length > 0 && fleet.checks.length === 0) {
     paragraphs.push(
-      `The change of ${namesOf(unchecked)} has failed, and may have taken it out of service. The next apply that has a change for it takes it first. Make sure that it works before you revert the others.`,
+      `The change of ${namesOf(unchecked)} has failed, and may have taken it out of service. The next apply that has a change for it starts the rollout there. Make sure that it works before you revert the others.`,
     );
   }
   if (fleet.mayBeDown && !members.every(isServing)) paragraphs.push(...allAtOnceAdvice(fleet));

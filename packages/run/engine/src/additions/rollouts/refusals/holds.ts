@@ -64,7 +64,7 @@ function describeStuck(stuck: readonly StuckPart[], { dialect }: Context): strin
     10,
   ).join(", ");
   const targets = [...new Set(stuck.flatMap(targetsFor))].map((address) => `-target=${shellWord(address)}`);
-  return `The last change of ${names} has failed, and may have taken that member out of service. This plan would not try it again, and no health check shows whether it works.\n\nGive it a change, such as an earlier or corrected configuration, and it goes first. If it works by now, confirm that with:\n\n  ${commandFor(dialect.target)} apply ${targets.join(" ")}`;
+  return `The last change of ${names} has failed, and may have taken that member out of service. This plan would not try it again, and no health check shows whether it works.\n\nRevert or correct its configuration, and the next rollout starts with it. If it works by now, confirm that with:\n\n  ${commandFor(dialect.target)} apply ${targets.join(" ")}`;
 }
 
 export function stuckParts(fleet: AssessedFleet, plan: Plan, root: ModuleNode): readonly StuckPart[] {
