@@ -345,7 +345,7 @@ describe("faults", () => {
     await fails("apply saved");
     server.intercept = (_, handle) => handle();
     await succeeds("force-unlock -force acme/dev");
-    expect(await planIn("prod")).toContain("That run used another backend configuration");
+    expect(await planIn("prod")).toContain("interrupted apply used another backend configuration");
     expect(server.current("prod")).toBeUndefined();
     await planIn("dev");
     expect(await succeeds("state list")).toBe("terraform_data.a");

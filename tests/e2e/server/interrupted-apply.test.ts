@@ -134,7 +134,7 @@ describe.skipIf(!havePostgres)(`an interrupted apply (${withoutPostgres})`, () =
     await expect(server.api("POST", `/workspaces/${workspace.id}/actions/safe-delete`)).rejects.toThrow(
       "still manages",
     );
-    expect(await page()).toContain("Its journal is encrypted");
+    expect(await page()).toContain("is encrypted or damaged");
     expect(await speculate()).toMatch(/^(?=.*2 to add).*database\[1\] \(create\)/s);
     await client("init");
     expect(await client("state recover")).toContain("database[1] (create)");

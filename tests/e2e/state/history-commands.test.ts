@@ -43,6 +43,9 @@ describe("a local state", () => {
       [undefined, 2],
     ]);
     expect(complete).toBe(true);
+    const whole = (await run("state history")).stdout;
+    expect(whole).toContain("  The history starts here, with 2 objects and 0 outputs in the state\n");
+    expect(whole).toContain('also counts as "changed" if a run has only refreshed its stored values');
     expect(await json("state history -limit=1")).toMatchObject({ searched: 1, complete: false });
     expect((await run("state history -limit=1")).stdout).toContain("To go further, add -limit=");
     const { stdout } = await run("state history terraform_data.a");

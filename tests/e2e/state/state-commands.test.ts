@@ -39,7 +39,9 @@ describe("commands that change the state by hand", () => {
     const { stderr } = await box.run(["state", "rm", "*.b"]);
     const undo = /^ {2}landform (state recover .*)$/m.exec(stderr)?.[1] ?? "";
     expect((await box.run(undo.split(" "))).stdout).toMatch(/^Added terraform_data.b\nRestored/);
-    expect((await box.run(["state", "recover", "-discard"])).stdout).toBe("Nothing is pending.\n");
+    expect((await box.run(["state", "recover", "-discard"])).stdout).toBe(
+      "Nothing is pending. No interrupted apply has left changes to recover.\n",
+    );
     expect((await box.run(["state", "recover", "-discard", "copies"])).stdout).toMatch(/^Discarded copy 2-.*copy 1-/s);
     expect(readdirSync(`${box.directory}/terraform.tfstate.copies`)).toEqual([".gitignore"]);
   });

@@ -18,7 +18,12 @@ export { createServiceFinder } from "./backend/service-finder.js";
 export { operationCanceled, unlessAborted } from "./cancellation.js";
 export { currentWorkspace, isWorkspaceName, readWorkspace } from "./current-workspace.js";
 export type { Deployment } from "./deployment.js";
-export { type ChooseDialectOptions, chooseDialect, type DialectChoice } from "./dialect-choice/choose-dialect.js";
+export {
+  type ChooseDialectOptions,
+  chooseDialect,
+  type DialectChoice,
+  defaultDialectReason,
+} from "./dialect-choice/choose-dialect.js";
 export { oldestAllowedRelease, releaseMeeting } from "./dialect-choice/constraints.js";
 export { findFeatures } from "./dialect-choice/find-features.js";
 export { pinFiles, unknownDialect } from "./dialect-choice/find-pins.js";

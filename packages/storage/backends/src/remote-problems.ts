@@ -31,7 +31,7 @@ export function reasonOf({ summary, detail }: Diagnostic): string {
 /** After deleting a workspace: a warning, unless its side objects were `cleared` too. */
 export function sideObjectsRemain(cleared: StoreResult<unknown>): readonly Diagnostic[] {
   if (cleared.kind === "done") return [];
-  const detail = `The workspace is deleted, but the objects beside its state could not be listed or deleted: ${cleared.message}\n\nCopies and journals among them hold the state's secrets. To remove them, create and delete the workspace again with credentials that may do so.`;
+  const detail = `The workspace is deleted, but the files that landform stored next to its state in the backend could not be listed or deleted: ${cleared.message}\n\nThey can include copies of the state and logs of applies, which hold the state's secrets. To remove them, create and delete the workspace again with credentials that may do so.`;
   return [
     { severity: "warning", summary: "Copies of the state may remain", detail, extra: { kind: "sideObjectsRemain" } },
   ];

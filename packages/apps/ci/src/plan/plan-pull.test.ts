@@ -231,7 +231,7 @@ describe("planPull", () => {
     });
     const { result, log } = await repo.plan(repo.open(net(2)));
     expect([result, log]).toEqual([true, expect.stringContaining("Planning 3 of 7 roots: app, net, unit")]);
-    expect(repo.comment(1).body).toContain("their links could not be resolved: lost.");
+    expect(repo.comment(1).body).toContain("it is not known which states they read: lost.");
   });
 
   it.each([

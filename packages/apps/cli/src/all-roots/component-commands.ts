@@ -84,7 +84,7 @@ export const list = listingCommand(
   {
     synopsis: "list [options]",
     summary: "Show the roots, or Terragrunt's units and stacks",
-    description: ["Shows what find finds, for people."],
+    description: ["Lists the same roots, units and stacks as the find command, in a layout for reading."],
     options: [
       ...listingOptions,
       {

@@ -12,7 +12,7 @@ import type { CommandContext } from "../command.js";
 import { withHistoryOf } from "../operations/open-history.js";
 import { checkAddress, type Extent, readHistory, selectionIn } from "../operations/read-history.js";
 import type { EntryDocument } from "../views/history-document.js";
-import { entryText, notesText, restoreText, timeText } from "../views/history-text.js";
+import { entryText, mayCountRefreshes, notesText, refreshNote, restoreText, timeText } from "../views/history-text.js";
 import { report, reportError } from "../views/report.js";
 import { inEachRoot } from "./in-each-root.js";
 import { rootList } from "./root-listeners.js";
@@ -27,7 +27,8 @@ interface Timeline {
 export const stateHistory = rootsCommand({
   synopsis: "state history -all [options] [[ROOT:]ADDRESS]",
   summary: "Show who has changed the state of any root, as one list by time",
-  caution: "-limit counts for each root. A root whose history cannot be read fails the command, and hides no other.",
+  caution:
+    "-limit counts for each root. If the history of a root cannot be read, the others are still shown, and the command fails.",
   options: historyOptions,
   flags: historyFlags,
   mostArguments: 1,
@@ -80,7 +81,7 @@ async function withHistoryOfRoot(
   const { value: opened, diagnostics, sources } = await openForReading({ ...root, options });
   if (report(context, diagnostics, { sources }) || opened === undefined) return 1;
   const { project, isInitialized, lacksModules } = opened;
-  const detail = `Only the root's providers and modules can tell which are secret. To see the others, run "${commandOf(project.dialect)} init".`;
+  const detail = `This root is not initialized, and only its providers and modules can tell which values are secret. To see the others, run "${commandOf(project.dialect)} init".`;
   const warn = once(async () => report(context, [{ severity: "warning", summary: "Values are hidden", detail }]));
   // A root without a backend block counts as initialized, whatever else it lacks.
   const isInstalled = isInitialized && !lacksModules && existsSync(project.dataDirectory.path);
@@ -112,6 +113,7 @@ function showText(
   const count = `${entries.length} ${entries.length === 1 ? "entry" : "entries"}`;
   const since = limit.since === undefined ? "" : ` since ${timeText(limit.since.toISOString())}`;
   const lines = [
+    ...(!showsValues && entries.some(({ entry }) => mayCountRefreshes(entry)) ? [refreshNote] : []),
     `${count} in ${roots.length} ${roots.length === 1 ? "root" : "roots"}${since}.`,
     ...(failed.length === 0 ? [] : [`The history could not be read in ${rootList(failed)}.`]),
     ...(cut.length === 0 ? [] : [`The limit may have left out earlier entries of ${rootList(cut)}. Add -limit=all.`]),

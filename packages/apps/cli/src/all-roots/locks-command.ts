@@ -7,7 +7,7 @@ export const stateLocks = rootsCommand({
   synopsis: "state locks -all [options]",
   summary: "Show who holds the lock of every root, or stop all applies",
   caution:
-    "This covers every workspace and stage of a root, unless -root or TF_WORKSPACE names one. One that cannot be read, frozen or thawed fails the command, and stops no other.",
+    "This covers every workspace and stage of a root, unless -root or TF_WORKSPACE names one. If one cannot be read, frozen or thawed, the others are still handled, and the command fails.",
   options: lockActionOptions,
   flags: lockActionFlags,
   mostArguments: 0,

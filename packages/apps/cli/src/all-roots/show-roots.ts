@@ -193,7 +193,7 @@ function howToContinue(errors: readonly Diagnostic[], advice: string): string {
   });
   if (commands.length > 0) {
     const intro =
-      "Before the next apply, check the objects of the interrupted run, as the errors describe. Then settle their records:";
+      "Before the next apply, check the objects of the interrupted run, as the errors describe. Then tell landform what you have decided, with -adopt to add objects to the state or -discard to forget them:";
     return [intro, ...commands.map(escapeLine)].join("\n  ");
   }
   const isIgnoredUpdate = errors.some(({ extra }) => extra?.kind === "ineffective-update");

@@ -204,7 +204,7 @@ const table = {
   workspace,
   env: { ...workspace, isOld: true },
   push: {
-    ...entry("Gone, like the service it was for", async () => (await import("./push.js")).push),
+    ...entry("No longer supported", async () => (await import("./push.js")).push),
     isUnlisted: true,
   },
   "worker-job": {

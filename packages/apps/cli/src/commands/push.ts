@@ -5,7 +5,7 @@ import { report } from "../views/report.js";
 export const push: Command = {
   usage: {
     synopsis: "push [options] [DIR]",
-    summary: "Gone, like the service it was for",
+    summary: "No longer supported",
     description: ["This command does nothing. It is listed so that old scripts get a clear error."],
     options: [],
   },

@@ -83,7 +83,7 @@ export const server: Command = {
       },
       {
         flag: "-declare-restore",
-        text: "Make the next apply of each workspace wait for a person, as after a restore that the server notices, and exit.",
+        text: "Tell the server that its database was restored from a backup, and exit. The next apply of each workspace then needs approval.",
       },
       {
         flag: "-end-restore",
@@ -151,7 +151,7 @@ async function endRestore(service: Service): Promise<number> {
     .then(() => database.transaction(endRestoreHold))
     .finally(() => database.close());
   service.terminal.out(
-    `Workspaces that may apply by themselves again: ${count}. Runs that waited only for the hold go on.\n`,
+    `Workspaces that may apply by themselves again: ${count}. Runs that waited only because of the restore or failover now continue.\n`,
   );
   return 0;
 }

@@ -8,7 +8,15 @@ import { withHistory } from "../operations/open-history.js";
 import { checkAddress, type Extent, readHistory, type Selection, selectionIn } from "../operations/read-history.js";
 import { reportNoState } from "../read-state.js";
 import type { EntryDocument } from "../views/history-document.js";
-import { entryText, notesText, restoreText, timeText, versionText } from "../views/history-text.js";
+import {
+  entryText,
+  mayCountRefreshes,
+  notesText,
+  refreshNote,
+  restoreText,
+  timeText,
+  versionText,
+} from "../views/history-text.js";
 import { report } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
 
@@ -20,6 +28,7 @@ export const stateHistory: Command = {
     summary: "Show who has changed the state, and when",
     description: [
       "Lists the changes of the state, newest first, from the versions that its backend keeps. It takes no lock.",
+      "Its counts compare two stored states. They include the objects that a refresh has updated, so they can be higher than those that an apply has reported.",
       'With output.NAME or an address that "state list" takes, it shows only what happened there, with the old and new values.',
       'To go back to a version, use "state recover -restore".',
     ],
@@ -51,7 +60,9 @@ async function showHistory(context: CommandContext, reader: VersionReader, reque
   const { terminal } = context;
   const selection = address === undefined ? undefined : selectionIn(context, reader, address);
   const entries: EntryDocument[] = [];
+  let explainsCounts = false;
   const onEntry = (entry: EntryDocument): void => {
+    explainsCounts ||= selection === undefined && mayCountRefreshes(entry);
     if (isJson || selection !== undefined) entries.push(entry);
     if (!isJson) terminal.out(entryText(entry, selection !== undefined, terminal.style));
   };
@@ -69,15 +80,19 @@ async function showHistory(context: CommandContext, reader: VersionReader, reque
   if (address !== undefined && selection !== undefined && entries.length === 0)
     terminal.out(`${noChangeText(reader, address, selection)}\n`);
   terminal.out(notesText(entries.flatMap(({ changes }) => changes ?? [])));
+  if (explainsCounts) terminal.out(`${refreshNote}\n`);
   terminal.out(`${extentText(extent, limit, softDeleted)}\n${restoreText(context.dialect)}\n`);
   return 0;
 }
+
+const startText =
+  "That is the oldest stored version: the state's first write, unless older versions have expired or were not kept.";
 
 function extentText({ searched, complete, reached }: Extent, limit: Limit, softDeleted: string | undefined): string {
   const since = limit.since && `since ${timeText(limit.since.toISOString())}`;
   if (reached === null) return `The state has not changed ${since}.`;
   const read = `Read ${searched} ${searched === 1 ? "entry" : "entries"}, back to ${versionText(reached)}.`;
-  if (complete) return `${read}\n${softDeleted ?? "No earlier version is kept."}`;
+  if (complete) return `${read}\n${softDeleted ?? startText}`;
   if (since !== undefined && searched < limit.entries) return `${read}\nThere is no other entry ${since}.`;
   return `${read}\nTo go further, add -limit=${searched * 5} or -limit=all.`;
 }

@@ -15,8 +15,8 @@ export const stateLocks: Command = {
     synopsis: "state locks [options]",
     summary: "Show who holds the state's lock, or stop all applies",
     description: [
-      "Shows the lock's holder, job, age and last heartbeat, without trying to take it.",
-      "A freeze stops no apply that is already running. It fails then, or waits with -lock-timeout.",
+      "Shows who holds the state lock, from which CI job, since when, and when that run last reported that it is still running (its heartbeat). It does not take the lock.",
+      "-freeze locks the state until -thaw, so that nobody can apply. It does not stop an apply that is already running: it fails then, or waits with -lock-timeout.",
     ],
     options: [...lockActionOptions, { flag: "-lock-timeout=0s", text: "How long a freeze waits for a run's lock." }],
   },

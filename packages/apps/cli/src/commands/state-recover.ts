@@ -38,15 +38,15 @@ export const stateRecover: Command = withJsonOption({
     synopsis: "state recover [options] [ADDRESS... | ID...]",
     summary: "Restore an earlier state, or resolve interrupted runs",
     description: [
-      "Lists the changes of interrupted runs that are not in the state, and the copies from before edits of the state. Without options it takes no lock and changes nothing.",
-      "A plan adds such changes by itself only if the state is the one that their run left. Otherwise an object may have been released since, and you decide.",
+      'Lists what an interrupted apply changed but did not save in the state, and the backup copies that commands such as "state rm" have kept. Without options it takes no lock and changes nothing.',
+      "The next plan saves an interrupted apply's changes by itself if nobody has written the state since. Otherwise its objects may have been deleted or moved elsewhere, so you decide with -adopt or -discard.",
       'An ADDRESS can also be a module, a resource or a pattern, as in "state list".',
     ],
     options: [
       { flag: "-adopt", text: "Add the listed objects to the state: those at the given addresses, or else all." },
       {
         flag: "-discard",
-        text: "Add the finished changes that a plan would add, and forget all else that interrupted runs have left. No object is touched. With addresses, forget only the records of those, which also accepts an unconfirmed object as it is. With IDs, delete those copies instead, or with the word copies all of them.",
+        text: 'Stop reporting interrupted applies: save the finished changes that the next plan would save, and forget the rest. No infrastructure is changed. With addresses, forget only the records of those objects, or accept them as they are if an apply found them different from its plan. With the IDs of backup copies, delete those copies instead. "-discard copies" deletes all of them.',
       },
       {
         flag: "-restore=VERSION",
@@ -138,13 +138,18 @@ function show(
     ...describeCreates(unknown, project.root),
   ];
   const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets what no plan would add, and -discard ADDRESS only the objects that match.`;
+  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets what the next plan would not add by itself, and -discard ADDRESS only the objects that match. Give the option to "state recover"; no infrastructure is changed.`;
   const isComplete = !isDenied(diagnostics);
-  const none = isComplete ? nothing : "The state itself and this machine record no interrupted run.";
+  const none = isComplete
+    ? nothing
+    : "The state itself and this machine record no interrupted run, but the backend could not be checked for one.";
   const unconfirmed = [...unconfirmedObjects(session.manager.state).keys()];
   const parts = [
     ...(paragraphs.length === 0 ? [] : [...paragraphs, advice]),
-    ...listed("An apply found these objects wrong. Repair them, or accept each with -discard ADDRESS:", unconfirmed),
+    ...listed(
+      'An apply read these objects back, and found them missing or different from what it had applied. Repair them, or accept each as it is with "state recover -discard ADDRESS":',
+      unconfirmed,
+    ),
   ];
   const text = parts.length === 0 ? none : parts.join("\n\n");
   const pending = objects.map(({ address, id, conflict, importBlock }) => ({
@@ -207,7 +212,7 @@ function showDiscarded(context: CommandContext, recovered: readonly string[], di
   for (const line of lines.length === 0 ? [nothing] : lines) showMessage(context, sentence(line));
 }
 
-const nothing = "Nothing is pending.";
+const nothing = "Nothing is pending. No interrupted apply has left changes to recover.";
 
 function listed(heading: string, items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : [[heading, ...items.map((item) => `  - ${item}`)].join("\n")];

@@ -32,7 +32,8 @@ const outputAddress = /^output\.[^.[*]+$/;
 export function checkAddress(context: CommandContext, address: string): boolean {
   if (!/^(?:module\.[^.[]+(?:\[.*?\])?\.)*data\./.test(address))
     return outputAddress.test(address) || parseFilters(context, [address]) !== undefined;
-  const advice = "Each run reads them again. Give the address of a resource that uses this one.";
+  const advice =
+    "Each run reads data sources again, so the history leaves them out. Give the address of a resource that uses this one.";
   reportError(context, "Data sources have no history", advice);
   return false;
 }

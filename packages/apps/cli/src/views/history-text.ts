@@ -19,14 +19,12 @@ export function entryText(entry: EntryDocument, showsValues: boolean, style: Tex
   const lines = [
     style.bold(root === undefined ? title : `${escapeLine(root)}: ${title}`),
     ...(author === null ? [] : authorLines(author)),
-    ...(recovered ? ["  The run was interrupted. A later one has stored its changes from the journal."] : []),
+    ...(recovered ? ["  This apply was interrupted before it saved the state. A later run saved its changes."] : []),
     ...(unreadable === null ? [] : [`  Unreadable: ${escapeLine(unreadable)}`]),
     ...(unreadable === null && changes === null
       ? ["  Its changes are unknown, because the version before it is unreadable."]
       : []),
-    ...(changes === null
-      ? []
-      : [`  ${showsValues ? "Changes" : countsText(changes)} ${sinceText(previous)}${showsValues ? ":" : ""}`]),
+    ...(changes === null ? [] : [`  ${changesHeading(changes, previous, showsValues)}`]),
     ...(showsValues ? (changes ?? []).flatMap((change) => changeLines(change, style)) : []),
   ];
   return `${lines.join("\n")}\n\n`;
@@ -39,7 +37,7 @@ export function diffText(
   style: TextStyle,
 ): string {
   const lines = [
-    `From: ${from === null ? "an empty state, because no earlier version is kept" : versionText(from)}`,
+    `From: ${from === null ? "an empty state, because the history starts with the version below" : versionText(from)}`,
     `To:   ${versionText(to)}`,
     "",
     ...changes.flatMap((change) => [...changeLines(change, style), ""]),
@@ -55,6 +53,14 @@ export function notesText(changes: readonly ChangeDocument[]): string {
     .map((note) => `${note}\n`)
     .join("");
 }
+
+/** Whether the counts of this entry can exceed those of its apply, which leaves out what its refresh has changed. */
+export function mayCountRefreshes({ changes }: EntryDocument): boolean {
+  return changes?.some((change) => change.action === "changed" && !isOutput(change)) === true;
+}
+
+export const refreshNote =
+  'An object also counts as "changed" if a run has only refreshed its stored values, so an apply may have reported fewer.';
 
 /** `options` select the root. */
 export function restoreText(dialect: Dialect, options = ""): string {
@@ -85,16 +91,36 @@ function authorLines({ source, user, command, commit, dirty, run, job_url, actor
   return [parts, job].filter(({ length }) => length > 0).map((words) => `  ${escapeLine(words.join(", "))}`);
 }
 
-function sinceText(previous: VersionDocument | null): string {
-  if (previous === null) return "since an empty state, because no earlier version is kept";
-  return previous.serial === null ? "since the version before" : `since serial ${previous.serial}`;
+function changesHeading(
+  changes: readonly ChangeDocument[],
+  previous: VersionDocument | null,
+  showsValues: boolean,
+): string {
+  if (previous === null)
+    return `The history starts here, with ${showsValues ? "these values:" : contentsText(changes)}`;
+  const since = previous.serial === null ? "since the version before" : `since serial ${previous.serial}`;
+  return showsValues ? `Changes ${since}:` : `${countsText(changes)} ${since}`;
+}
+
+function isOutput({ address }: ChangeDocument): boolean {
+  return /^output\.[^.]+$/.test(address);
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** What the oldest version holds. It may not be the first one ever, so nothing is said to be added. */
+function contentsText(changes: readonly ChangeDocument[]): string {
+  const outputs = changes.filter(isOutput).length;
+  return `${counted(changes.length - outputs, "object")} and ${counted(outputs, "output")} in the state`;
 }
 
 function countsText(changes: readonly ChangeDocument[]): string {
-  const outputs = changes.filter(({ address }) => /^output\.[^.]+$/.test(address));
+  const outputs = changes.filter(isOutput);
   const objects = changes.slice(0, changes.length - outputs.length);
   const part = (count: number, noun: string, action: string): readonly string[] =>
-    count === 0 ? [] : [`${count} ${noun}${count === 1 ? "" : "s"} ${action}`];
+    count === 0 ? [] : [`${counted(count, noun)} ${action}`];
   const parts = [
     ...["added", "changed", "moved", "removed"].flatMap((each) =>
       part(objects.filter(({ action }) => action === each).length, "object", each),

@@ -3,7 +3,7 @@ import { escapeControls, quoted } from "@landform/diagnostics";
 import { commandOf, hasFeature, nameOf, ownNameOf } from "@landform/dialect";
 import type { ModuleEvent } from "@landform/installer";
 import type { JsonLog } from "@landform/project";
-import { cloudNames, type ProviderEvent } from "@landform/project";
+import { cloudNames, defaultDialectReason, type ProviderEvent } from "@landform/project";
 import { formatAuthenticity, signingText } from "./format-authenticity.js";
 import { moduleLine } from "./module-lines.js";
 import { both, showsText } from "./output-mode.js";
@@ -156,9 +156,9 @@ function styled(message: InitMessage, context: ViewContext): string {
 }
 
 function dialectLine({ dialect, dialectReason = "it was asked for" }: ViewContext): string {
-  return escapeControls(
-    `Using the dialect ${nameOf(dialect)} (${dialect.productName} ${dialect.version}), because ${dialectReason}.`,
-  );
+  const choice = `Using the dialect ${nameOf(dialect)} (${dialect.productName} ${dialect.version}), because ${dialectReason}.`;
+  const meaning = `landform behaves like that release, so its plans say "${dialect.productName}". For Terraform's behaviour, write dialect = "terraform" in landform.hcl.`;
+  return escapeControls(dialectReason === defaultDialectReason ? `${choice} ${meaning}` : choice);
 }
 
 const lockFile = ".terraform.lock.hcl";

@@ -204,7 +204,7 @@ it("saves the state with its old record if the new one cannot be computed", asyn
   });
   onTestFinished(() => afterApply.mockRestore());
   const { warnings } = await apply(`${main}resource "terraform_data" "more" {}`);
-  expect(warnings.map(({ summary }) => summary)).toEqual(["Marks of secrets are not saved"]);
+  expect(warnings.map(({ summary }) => summary)).toEqual(["Record of secret values is not saved"]);
   expect([stored().resources.length, stored().landform_marks]).toEqual([4, old]);
   expect(await shown()).toEqual(onlyPlain);
 });

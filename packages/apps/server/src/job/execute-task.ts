@@ -181,7 +181,7 @@ async function continueApply(
   const holdReason = [objection, tied && brokenTies(tied, approved, rest)].filter(Boolean).join("\n\n");
   if (holdReason !== "") return keepPlan(job, { plan }, holdReason);
   job.channel.log(
-    "\nThe approval covers everything that is left, and the counts below are of that part. Continuing...\n\n",
+    "\nThe approval covers everything that is left. The counts below leave out what was applied before the interruption. Continuing...\n\n",
   );
   await keepWaves(job.channel, plan);
   const { warnings } = await withProgress(

@@ -19,7 +19,7 @@ export async function keepFilesForNextRound(
     if (omitted.length === 0) return undefined;
     const names = createSecretMasker(secrets).maskMessage(abridge(omitted, 20).join(", "));
     channel.log(
-      `\nWarning: Some files are too large for the next round\n\nIt starts without ${names}, and waits for a person. Write large files outside of the configuration, or delete them after use.\n`,
+      `\nWarning: Some files are too large for the next round\n\nThe next round starts without ${names}, and waits for a person to approve it. Write large files outside of the configuration, or delete them after use.\n`,
     );
     return names;
   } catch (error) {

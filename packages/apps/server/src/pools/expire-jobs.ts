@@ -20,7 +20,10 @@ export async function expireJobs(database: Database, stopped: AbortSignal, log: 
         const since = earlier.get(job.id) ?? performance.now();
         noticedAt.set(job.id, since);
         const isDue = performance.now() - since >= job.leaseMs * graceFraction;
-        if (isDue && (await expire(database, job))) log(`${job.runId}: ${job.workerId} has lost its lease`);
+        if (isDue && (await expire(database, job)))
+          log(
+            `${job.runId}: ${job.workerId} has lost its lease: the worker has stopped answering, so the run is taken from it`,
+          );
       }
     } catch (error) {
       if (!isTransient(error) && !stopped.aborted) log(`Failed to check the leases of workers: ${messageOf(error)}`);

@@ -117,7 +117,7 @@ async function resume(change: RunChange): Promise<Claim["action"] | undefined> {
     return undefined;
   }
   if (interruptions >= mostInterruptions) {
-    const detail = `Its process ended ${interruptions + 1} times without a result. Check the workers' logs and memory.`;
+    const detail = `The run's process ended ${interruptions + 1} times without a result. Check the workers' logs and memory.`;
     await recoverRun(change);
     await change.fail("The run was interrupted too often", detail);
     if (kind === "drift") await recordDrift(change, undefined);

@@ -104,7 +104,9 @@ async function pause(change: RunChange): Promise<void> {
   // The pull request has been planned again since the job asked, so the next job asks again.
   if (member?.pausedRunId !== run.id || run.status !== "planning") return;
   await change.update({ status: "pending", interruptions: 0 });
-  await recordEvent(transaction, run.id, "pending", { comment: "It reads another workspace of its group." });
+  await recordEvent(transaction, run.id, "pending", {
+    comment: "It waits for another workspace of its group, whose outputs it reads.",
+  });
   if (workspace.lockRunId === run.id) await change.updateWorkspace(unlocked);
   await wakeGroup(transaction, member.groupId);
 }

@@ -37,13 +37,16 @@ async function release(change: RunChange): Promise<void> {
   const events = await listEvents(transaction, run.id);
   const wasStoppedByHold = events.findLast(({ action }) => action === "planned")?.comment === restoreReason;
   if (!wasStoppedByHold) return;
-  await change.log("The hold has ended.\n\n");
+  await change.log("Applies no longer wait because of the database's restore or failover.\n\n");
   const approval = events.findLast(({ action }) => action === "confirmed");
   if (approval === undefined) {
     await approveOrWait(change, await memberOfRun(transaction, run.id));
   } else {
     const actor = { id: approval.tokenId ?? "", name: approval.actor ?? "" };
-    await change.moveTo("confirmed", { actor, comment: "Approved before the hold, which has ended." });
+    await change.moveTo("confirmed", {
+      actor,
+      comment: "Approved before the database's restore or failover, which no longer holds applies back.",
+    });
   }
   await transaction.wake(run.workflowId);
 }

@@ -8,7 +8,7 @@ import { addressList } from "./address-list.js";
 import { apiForm, fixedLink } from "./api-forms.js";
 import { type Html, notice } from "./layout.js";
 
-const unreadable = html`Its journal is encrypted or damaged, so the server cannot read it. Start a run, which recovers or lists its objects.`;
+const unreadable = html`Its journal, the log of its changes, is encrypted or damaged, so the server cannot read it. Start a run, which recovers or lists its objects.`;
 
 /** What an interrupted apply has left in the workspace, with the button that ends it. */
 export async function interruptionNotice(request: AuthenticatedRequest & InWorkspace): Promise<Html | false> {
@@ -52,9 +52,11 @@ export function interruptionAdvice(
   ].filter(Boolean);
   const first = isLocked ? ["First discard or cancel the run that holds the lock."] : [];
   if (steps.length > 0 || objects.length > 0)
-    return [...first, ...steps, "Dismiss this notice to forget the rest. Until then, applies wait for a person."].join(
-      " ",
-    );
+    return [
+      ...first,
+      ...steps,
+      "Once you have checked the remaining objects, dismiss this notice. Until then, every apply needs approval.",
+    ].join(" ");
   // The page has no configuration, so it cannot tell whether a block has a provisioner.
   return "Such objects cannot exist twice, so the next apply creates them again. It waits for a person only if one has a provisioner or an action.";
 }

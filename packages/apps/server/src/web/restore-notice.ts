@@ -7,7 +7,8 @@ import type { OrganizationPageRequest } from "./organization-frame.js";
 
 const form = {
   button: "End the hold",
-  question: "End the hold? Waiting runs then apply, and create again any object that their state lacks.",
+  question:
+    "End the hold? Runs that wait because of the restore or failover then apply, and create again any object that their state lacks.",
 };
 
 /** The hold after a restore or a failover, for the list of workspaces. */

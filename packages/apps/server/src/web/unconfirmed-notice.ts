@@ -21,6 +21,6 @@ export async function unconfirmedNotice(request: AuthenticatedRequest & InWorksp
     may(token, "write-state", { workspace }) &&
     apiForm(request, `POST /workspaces/${id}/actions/accept-objects`, { button: "Accept", question }, seen);
   const items = await addressList(request, addresses);
-  const text = html`<b>Objects are unconfirmed.</b> An apply found these wrong: ${items}. Each apply reads them again, until they are repaired or accepted.`;
+  const text = html`<b>Objects are unconfirmed.</b> An apply found these missing, or different from what it had applied: ${items}. Each apply reads them again, until they are repaired or accepted.`;
   return notice("attention", text, button);
 }

@@ -51,7 +51,7 @@ async function takeOver(worker: WorkerParts, beats: number): Promise<void> {
 async function expireLeases({ database, settings, log }: WorkerParts): Promise<void> {
   for (const id of await silentWorkers(database.reserved, settings.leaseMs / 1000)) {
     await database.transaction((transaction) => declareDead(transaction, id));
-    log(`${id} has lost its lease`);
+    log(`${id} has lost its lease: the worker has stopped answering, so other workers take over its runs`);
   }
 }
 

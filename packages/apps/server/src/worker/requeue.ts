@@ -74,7 +74,7 @@ export class OwnWorkflows {
 
   #requeue(workflowIDs: string[]): Promise<void> {
     const { id, database, log } = this.#worker;
-    log(`Queueing again after a lost connection: ${workflowIDs.join(", ")}`);
+    log(`Queueing these jobs again, because the connection to the database was lost: ${workflowIDs.join(", ")}`);
     return requeue(database, { workflowIDs, executorId: id });
   }
 }

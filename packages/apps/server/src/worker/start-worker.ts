@@ -35,7 +35,11 @@ export async function startWorker(
   const jobs = new JobRunner(machine);
   await registerWorker(database, { id: worker.id, poolId, version: landformVersion }).catch(explainOutage);
   const expelled = keepLease(worker).then(
-    () => new SetupError("This worker has lost its lease", "Other workers have taken over its runs."),
+    () =>
+      new SetupError(
+        "This worker has lost its lease",
+        "It did not reach the database for longer than -lease allows, so other workers have taken over its runs. Check its connection, and start it again.",
+      ),
   );
   keepTidy(machine, (runIds) => endedRunIds(database, runIds));
   const health = new Health(() => database.connector.silenceMs);

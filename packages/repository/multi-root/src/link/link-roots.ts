@@ -67,14 +67,14 @@ function unresolvedWarnings(name: string, reads: readonly StateRead[]): readonly
   return [...blocks].map((block) => ({
     severity: "warning",
     summary: "Remote state is not known before planning",
-    detail: `The state that data.${block.type}.${block.name} reads depends on more than local values and the variables that are set, so it does not order the roots. If it belongs to another root, add that root to depends_on of "${name}" in ${rootsFileName}.`,
+    detail: `The state that data.${block.type}.${block.name} reads depends on more than local values and the variables that are set, so landform cannot tell which root must run before this one. If it belongs to another root, add that root to depends_on of "${name}" in ${rootsFileName}.`,
     subject: block.range,
   }));
 }
 
 function unmatchedWarnings(reads: readonly StateRead[]): readonly Diagnostic[] {
   if (reads.length === 0) return [];
-  const detail = `These read a state that belongs to no root here: ${[...new Set(reads.map(({ address }) => address))].join(", ")}.`;
+  const detail = `These data sources read a state that belongs to no root here: ${[...new Set(reads.map(({ address }) => address))].join(", ")}.`;
   return [{ severity: "warning", summary: "Remote state matches no root", detail }];
 }
 

@@ -41,7 +41,7 @@ export function moveSourceErrors(plan: Plan, blocks: readonly RootMove[]): reado
       return rootError("Moved object still exists", detail, block.range);
     }
     if (found.some(({ address, previousAddress }) => isAtSource(address) && !isAtSource(previousAddress))) {
-      const detail = `A moved block of ${block.from.root} that has not been applied leads to ${from}. Write the address that the state has in this block.`;
+      const detail = `${block.from.root} has an unapplied moved block whose target is ${from}. Set "from" in the block shown here to the address that is in the state now.`;
       return rootError("Move starts at a new address", detail, block.range);
     }
     return found.length > 0 ? pendingMoveError(block, block.from.root) : [];

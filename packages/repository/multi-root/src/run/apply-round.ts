@@ -129,14 +129,14 @@ const outdatedWarning: Diagnostic = {
   severity: "warning",
   summary: "Unit is planned again",
   detail:
-    "Its files, run_cmd or missing outputs give other values now that its dependencies have been applied, so it waits for the next round.",
+    "This unit's files, run_cmd or missing outputs give other values now that its dependencies have been applied, so it waits for the next round.",
 };
 
 const lostOutputWarning: Diagnostic = {
   severity: "warning",
   summary: "Root is planned again",
   detail:
-    "It uses the outputs of another root as a whole, and one that was unknown has turned out to be null. A state does not store that, so this root waits for the next round.",
+    "This root uses all outputs of another root as one object, and an output that was unknown has turned out to be null. A state leaves out null outputs, so the object differs from the planned one, and this root is planned again in the next round.",
 };
 
 /** A warning if applying a root's dependencies has made its plan outdated, or else undefined. */

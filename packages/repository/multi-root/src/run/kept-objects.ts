@@ -24,7 +24,13 @@ export function failDestroysOfNeededRoots(
     const keepers = [...(keepersBelow.get(root.name) ?? [])].toSorted().join(", ");
     if (keepers === "" || root.content === undefined || !deletesObjects(root.content.plan)) return root;
     if (targets.length > 0 && !added.includes(root.name))
-      return { ...root, notes: [...root.notes, `These dependents keep objects that may use its own: ${keepers}.`] };
+      return {
+        ...root,
+        notes: [
+          ...root.notes,
+          `These roots depend on this one, and keep objects that may use what this plan destroys: ${keepers}.`,
+        ],
+      };
     const error =
       targets.length > 0
         ? rootError(

@@ -90,8 +90,8 @@ export function deferredChangeNotes(
 ): readonly string[] {
   if (awaited.length > 0)
     return [`This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`];
-  const lookups = `These could see changes in the roots above, so they are read during the apply: ${formatShortList(postponed.toSorted())}.`;
-  const deferrals = `These need values that are known only after apply, and wait for the next round: ${formatShortList(deferred.map(({ address }) => address))}.`;
+  const lookups = `These data sources could be affected by changes in the roots that this one depends on, so they are read during the apply: ${formatShortList(postponed.toSorted())}.`;
+  const deferrals = `These need values that are known only after apply, and wait for the next round, a further plan and apply after this one: ${formatShortList(deferred.map(({ address }) => address))}.`;
   return [...(postponed.length > 0 ? [lookups] : []), ...(deferred.length > 0 ? [deferrals] : [])];
 }
 

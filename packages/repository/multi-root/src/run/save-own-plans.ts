@@ -70,7 +70,7 @@ export class OwnPlanSaver {
       .flatMap(({ name }) => this.#set.roots.get(name) ?? [])
       .filter((root) => this.#hasFiles(root));
     if (incomplete.length === 0) return;
-    const detail = `These need values that are known only when their dependencies have been applied, so their own plans lack changes or are missing: ${abbreviatedNameList(incomplete.map(({ name }) => name))}. Apply the dependencies, and plan again.`;
+    const detail = `These roots need values that are known only when their dependencies have been applied, so their own plans lack changes or are missing: ${abbreviatedNameList(incomplete.map(({ name }) => name))}. Apply the dependencies, and plan again.`;
     this.#run.report(undefined, [{ severity: "warning", summary: "Saved plans are incomplete", detail }]);
   }
 

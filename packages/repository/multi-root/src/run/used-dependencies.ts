@@ -30,7 +30,7 @@ export async function withoutUsedDependencies(set: SelectedRoots, run: RootsRun)
   }
   if (kept.size === 0) return set;
   const lines = [...kept].map(([reason, names]) => `${abbreviatedNameList(names)}: ${reason}.`);
-  const detail = `These stay, because they were not named, and roots that are not selected depend on them:\n\n  ${lines.join("\n  ")}\n\nTo destroy one anyway, name it with -root.`;
+  const detail = `These roots are not destroyed, because -root did not name them, and roots that are not selected depend on them:\n\n  ${lines.join("\n  ")}\n\nTo destroy one anyway, name it with -root.`;
   run.report(undefined, [{ severity: "warning", summary: "Dependencies in use are not destroyed", detail }]);
   const names = new Set([...kept.values()].flat());
   return { ...set, selected: set.selected.filter((name) => !names.has(name)) };

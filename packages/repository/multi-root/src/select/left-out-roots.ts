@@ -15,7 +15,7 @@ export async function staleDependentNotes(
   const ignoring = users.filter((each) => selected.has(each.name) && !each.waits).map((each) => each.name);
   const others = users.filter((each) => !selected.has(each.name)).map((each) => each.name);
   const unknown = unlinked.filter((each) => !others.includes(each));
-  const doubt = `Its outputs change, and these roots may read them but are not selected, because their links could not be resolved: ${abbreviatedNameList(unknown)}. Initialize them, or name their dependencies in depends_on.`;
+  const doubt = `Its outputs change, and these roots may read them but are not selected, because it is not known which states they read: ${abbreviatedNameList(unknown)}. Initialize them, or name their dependencies in depends_on.`;
   return [
     ...(unknown.length > 0 ? [doubt] : []),
     ...noteWithNames("Its outputs change, but these dependents are not selected", others),

@@ -204,7 +204,7 @@ function includesDependenciesOrDependents({ withDependencies, withDependents }: 
 
 function uninstalledModuleWarnings(names: readonly string[]): readonly Diagnostic[] {
   if (names.length === 0) return [];
-  const detail = `These are not selected, but call modules that are not installed and could read a changed file: ${abbreviatedNameList(names)}. Run init -all to include them.`;
+  const detail = `These roots are not selected, but call modules that are not installed and could read a changed file: ${abbreviatedNameList(names)}. Run init -all to include them.`;
   return [{ severity: "warning", summary: "Modules are not searched", detail }];
 }
 
@@ -220,6 +220,6 @@ function unloadableRootWarnings(others: readonly LinkedRoot[]): readonly Diagnos
     )
     .map(({ name }) => name);
   if (names.length === 0) return [];
-  const detail = `These are not selected and cannot be loaded, so their relation to the selected roots is unknown: ${names.join(", ")}. Initialize or validate them to see why.`;
+  const detail = `These roots are not selected and cannot be loaded, so their relation to the selected roots is unknown: ${names.join(", ")}. Initialize or validate them to see why.`;
   return [{ severity: "warning", summary: "Root is ignored", detail }];
 }

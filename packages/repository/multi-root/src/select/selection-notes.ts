@@ -30,7 +30,7 @@ export function reasonNotes(
 /** A warning about the roots that are selected although it is not known whether a change affects them. */
 export function doubtWarnings(doubts: ReadonlyMap<string, string>): readonly Diagnostic[] {
   if (doubts.size === 0) return [];
-  const advice = `To end a doubt about files, list them under reads in the root's block in ${rootsFileName}. To end one about outputs, name its dependencies in depends_on.`;
+  const advice = `landform cannot tell whether the change affects these roots, so it includes them. To avoid that, list the files that a root reads under reads in its block in ${rootsFileName}, and the roots whose outputs it reads under depends_on.`;
   return [
     { severity: "warning", summary: "Roots are selected in doubt", detail: `${doubtLines(doubts)}\n\n${advice}` },
   ];

@@ -75,7 +75,7 @@ async function checkInputs(
 ): Promise<SourceLookup | undefined> {
   const { inputs, settings } = unit;
   if (inputs === undefined || settings === undefined) {
-    const detail = "They need outputs that a dependency does not have yet. Apply it, or give it mock_outputs.";
+    const detail = "Some inputs need outputs that a dependency does not have yet. Apply it, or give it mock_outputs.";
     diags.add({ severity: "warning", summary: "Inputs are not checked", detail });
     return undefined;
   }

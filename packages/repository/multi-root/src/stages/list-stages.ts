@@ -87,7 +87,7 @@ export async function stagesLike(sample: Root, roots: readonly Root[], listing?:
   const [before = "", after, ...more] = (sample.settings.workspace ?? "").split(sampleSuffix);
   if (after === undefined || more.length > 0 || backendKeyOf(sample).includes(sampleSuffix))
     return failed(
-      "Stages are found only if each.key is in their workspace, and not in their backend arguments. Name each one in full.",
+      "Stages (temporary environments) are found by listing the backend's workspaces. That works only if each.key is in their workspace, and not in their backend arguments. Name each one in full with -root.",
     );
 
   const declared = roots.filter((root) => !root.settings.isStage && pathOf(root) === pathOf(sample));

@@ -46,7 +46,7 @@ export async function directoriesWithStacks(
       : [],
   );
   if (undeclared.length > 0) {
-    const detail = `No stack file declares these any more, so they are not run: ${abbreviatedNameList(undeclared)}. If one has a new path, give it a moved block in ${rootsFileName}, and if it is gone for good, a removed block. If it has no objects, delete its directory.`;
+    const detail = `No stack file declares these units any more, so they are not run: ${abbreviatedNameList(undeclared)}. If one has a new path, give it a moved block in ${rootsFileName}, and if it is gone for good, a removed block. If it has no objects, delete its directory.`;
     diags.add({ severity: "warning", summary: "Units are no longer declared", detail });
   }
   return { directories: usableDirectories(base, all, stacks), stacks };

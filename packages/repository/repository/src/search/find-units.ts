@@ -72,7 +72,7 @@ export async function findUnits(
   }
   const inDirectory = likelySources.filter((name) => isWithin(path.join(base, name), start));
   if (inDirectory.length > 0 && unread.length === 0) {
-    const detail = `These have no terragrunt.hcl, no backend and no state, so they count as sources of units: ${abridge(inDirectory, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
+    const detail = `These directories have no terragrunt.hcl, no backend and no state, so they count as modules that units use, and are not run: ${abridge(inDirectory, 5).join(", ")}. To run one, give it a root block in ${rootsFileName}. To silence this, exclude them there.`;
     diags.add({ severity: "warning", summary: "Modules are not taken for roots", detail });
   }
   return { plain: others.filter((name) => !likelySources.includes(name)), units, unread };

@@ -120,7 +120,7 @@ export function hasFailedProgram({ sources }: Project, diagnostics: readonly Dia
 }
 
 function incompleteWarning({ summary, detail: reason, subject }: Diagnostic): Diagnostic {
-  const detail = `Some of its edges may be missing, because of this error: ${summary}. ${reason}`;
+  const detail = `Some of this root's dependencies on other roots may be missing, because of this error: ${summary}. ${reason}`;
   return { severity: "warning", summary: "Root is not read completely", detail, ...(subject && { subject }) };
 }
 

@@ -28,7 +28,7 @@ export interface PlanFileContent {
   readonly lineage: string;
   readonly serial: number;
   readonly fingerprints?: Fingerprints | undefined;
-  /** Names the part of a journal that the plan added to that state in memory. */
+  /** Identifies the journal entries that were replayed before planning. */
   readonly recovery?: string | undefined;
   /** Says which parts of that state come from the secrets of other states. */
   readonly marks?: string | undefined;

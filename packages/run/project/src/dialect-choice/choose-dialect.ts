@@ -32,6 +32,9 @@ import { type FoundWriter, findWriter, type StateReach } from "./find-writer.js"
 import { locateModules, type ModuleLocations } from "./module-files.js";
 import { nearestOtherRoot, type OtherRoot, type RootChoice, type RootSearches } from "./other-roots.js";
 
+/** The reason of a choice for which there is no evidence. */
+export const defaultDialectReason = "nothing here chooses between Terraform and OpenTofu";
+
 export interface ChooseDialectOptions extends FeatureSearch {
   /** The name of a dialect. It takes precedence over `LANDFORM_DIALECT`. */
   readonly asked?: string | undefined;
@@ -235,7 +238,7 @@ async function inferTool({ modules, writer, otherRoot }: Evidence): Promise<Tool
     return { tool: "terraform", reason: `required_version excludes OpenTofu ${dialects.tofu.version}` };
   if (tool !== undefined) return { tool, reason: `the backend's settings are ${dialects[tool].productName}'s` };
   if (other !== undefined) return { tool: other.dialect.name, reason: `the root ${other.directory} uses that tool` };
-  return { tool: "tofu", reason: "nothing here names a tool", isDefault: true };
+  return { tool: "tofu", reason: defaultDialectReason, isDefault: true };
 }
 
 function stateName(writer: FoundWriter | undefined): string {

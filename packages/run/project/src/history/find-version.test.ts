@@ -12,9 +12,9 @@ async function find(name, given) {
 const cutOff = (id, serial) => ({ id, bytes: snapshot(serial).subarray(0, -9) });
 const newer = Array.from({ length: 16 }, (_, index) => ({ id: `new${index}`, serial: 100 + index }));
 const denied = "denied: The request was denied.";
-const noSerial = 'failed: No version that is kept has the serial 12. "tofu state history" lists them.';
+const noSerial = 'failed: No stored version of the state has the serial 12. "tofu state history" lists them.';
 const unknown = (name) =>
-  `failed: "${name}" is neither a file nor the ID of a version that is kept. "tofu state history" lists them.`;
+  `failed: "${name}" is neither a file nor the ID of a stored version of the state. "tofu state history" lists them.`;
 
 describe("a serial", () => {
   it.each([

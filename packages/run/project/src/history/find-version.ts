@@ -16,8 +16,8 @@ export async function findVersion(reader: VersionReader, name: string): Promise<
   if (found.kind !== "done") return found;
   if (found.value !== undefined) return { kind: "done", value: found.value };
   const what = serialPattern.test(name)
-    ? `No version that is kept has the serial ${name}.`
-    : `${quoted(name)} is neither a file nor the ID of a version that is kept.`;
+    ? `No stored version of the state has the serial ${name}.`
+    : `${quoted(name)} is neither a file nor the ID of a stored version of the state.`;
   return failure(
     "No such version of the state",
     `${what} "${commandOf(reader.project.dialect)} state history" lists them.`,

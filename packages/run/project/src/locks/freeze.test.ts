@@ -73,7 +73,7 @@ describe("a freeze", () => {
 
   it.each([
     [undefined, 'The "s3" backend is configured without locking.'],
-    [{ holder: undefined }, 'The "s3" backend cannot show who holds its lock, so a thaw could not tell'],
+    [{ holder: undefined }, 'The "s3" backend cannot show who holds its lock, so -thaw could not tell'],
     [{ endsWithProcess: true }, "The lock of a local state ends with the process that holds it."],
     [{ endsWithConnection: true }, 'The "s3" backend ends a lock with the connection that holds it.'],
   ])("is refused by a lock with %j", async (limits, cause) => {

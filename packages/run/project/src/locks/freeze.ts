@@ -104,7 +104,7 @@ function canFreeze(locking: StateLocking | undefined): locking is StateLocking {
 
 function cannotFreeze(backendType: string, locking: StateLocking | undefined): Diagnostic {
   const backend = `The ${quoted(backendType)} backend`;
-  let cause = `${backend} cannot show who holds its lock, so a thaw could not tell a freeze from a run.`;
+  let cause = `${backend} cannot show who holds its lock, so -thaw could not tell a freeze from the lock of a running apply.`;
   if (locking === undefined) cause = `${backend} is configured without locking.`;
   else if (locking.endsWithProcess) cause = "The lock of a local state ends with the process that holds it.";
   else if (locking.endsWithConnection) cause = `${backend} ends a lock with the connection that holds it.`;

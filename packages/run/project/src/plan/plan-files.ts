@@ -325,7 +325,7 @@ const madeWithoutRules = problem(
 
 const needsOtherRoots = problem(
   "Saved plan cannot be applied alone",
-  "It was made together with the plans of other roots, and it waits for their applies or moves objects between their states. Apply those roots with -all, or create a new plan here.",
+  "This plan was made together with the plans of other roots, and it waits for their applies or moves objects between their states. Apply those roots with -all, or create a new plan here.",
 );
 
 const directoryGiven =

@@ -181,7 +181,7 @@ function noAnswer(stage: DeclaredStage, base: DeclaredBase): Diagnostic {
 
 function unreadable(stage: DeclaredStage, { name }: DeclaredBase, problems: readonly Diagnostic[]): Diagnostic {
   const reason = problems.find(({ severity }) => severity === "error")?.summary.split("\n")[0];
-  const advice = `Without that state, ${stage.name} could take over the objects of ${name}, and later destroy them. Give this run read access to it. If the backend has no workspace for ${name} yet, run init in that environment.`;
+  const advice = `${stage.name} is a stage, a temporary copy of an environment. Without the state of ${name}, it could take over that environment's objects, and later destroy them. Give this run read access to it. If the backend has no workspace for ${name} yet, run init in that environment.`;
   return {
     severity: "error",
     summary: `The state of ${name} cannot be read`,

@@ -51,9 +51,9 @@ export function documentHasOldValues(plan: ViewedPlan, project: ViewedProject): 
 }
 
 const readOnlyNote =
-  "Old values are hidden, because this root can read a secret and its state has no record of where that went. The next apply writes the record.";
+  "Old values are hidden, because this configuration can read a secret, and its state does not yet record which attributes hold it. The next apply with landform records that, and later plans show the other values.";
 const publishedNote =
-  "Old values are hidden, because this root takes a secret and its state has no record of where that went. The next apply writes the record.";
+  "Old values are hidden, because this configuration takes a secret as input, and its state does not yet record which attributes hold it. The next apply with landform records that, and later plans show the other values.";
 const lostNote =
   "Old values are hidden, because the record of which ones come from secrets cannot be read. Use credentials that may read it. If it is damaged, the next apply replaces it.";
 

@@ -123,7 +123,8 @@ export function evaluateOn(expression: QueryExpression, self: Value): Value | Ca
   if (expression.option === "-show") return value;
   const condition = convert(value, bool);
   if (!isConversionError(condition) && condition.kind !== "null") return condition;
-  const advice = "It must give true or false. Compare the value, as in self.NAME == true or self.NAME != null.";
+  const advice =
+    "The -where expression must give true or false. Compare the value, as in self.NAME == true or self.NAME != null.";
   return { summary: "Invalid condition", subject: "-where has failed", advice };
 }
 

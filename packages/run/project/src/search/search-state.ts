@@ -167,7 +167,7 @@ function shownJson(value: Value): Json {
 const oldFormat: Cause = {
   summary: "Values in an old format",
   subject: "The state has the flat values of Terraform 0.11",
-  advice: 'They were not searched. "apply -refresh-only" converts them.',
+  advice: 'These objects were not searched. "apply -refresh-only" converts them.',
 };
 
 const usesSecret: Cause = {

@@ -8,7 +8,7 @@ import { SessionMarks } from "./session-marks.js";
 it.each([
   { sideFailure: "denied", listed: [], warnings: [], read: "text" },
   { sideFailure: "denied", listed: ["marks"], warnings: [], read: "text" },
-  { sideFailure: "failed", listed: [], warnings: ["Marks of secrets are not saved"], read: undefined },
+  { sideFailure: "failed", listed: [], warnings: ["Record of secret values is not saved"], read: undefined },
 ])("uses a file only if side objects are denied: $sideFailure, $listed", async ({ sideFailure, listed, ...want }) => {
   const { sideObjects } = Object.assign(new MemoryStateServer(), { sideFailure }).connect();
   const target = { file: path.join(temporaryDirectory({}, onTestFinished), "default.jsonl") };

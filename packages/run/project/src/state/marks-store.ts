@@ -104,8 +104,8 @@ async function writeBytes(
 export function marksWarning(action: "read" | "saved", reason: string): Diagnostic {
   const effect =
     action === "read"
-      ? "Old values are hidden, since any of them may be one."
+      ? "Old values are hidden, since any of them may be a secret."
       : "Until an apply saves it, a plan can show the old value of such a secret.";
   const detail = `The record of which values come from secrets cannot be ${action} (${reason}). ${effect}`;
-  return { severity: "warning", summary: `Marks of secrets are not ${action}`, detail };
+  return { severity: "warning", summary: `Record of secret values is not ${action}`, detail };
 }

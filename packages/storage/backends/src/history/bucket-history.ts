@@ -196,7 +196,7 @@ function suspension(id: string): Diagnostic {
 const removedVersions: Diagnostic = {
   severity: "warning",
   summary: "The history has a gap",
-  detail: "Some versions are no longer kept. The entry after them has no author, because it includes their changes.",
+  detail: "Some versions are no longer kept. The next newer entry includes their changes, so it names no author.",
 };
 
 function isOlder({ time, endTime = time, isUndated }: ObjectVersion, since: Date): boolean {

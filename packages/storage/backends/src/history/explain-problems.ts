@@ -3,7 +3,7 @@ import { type HistoryProblem, historyProblem } from "@landform/state";
 import type { BucketFailure, VersionedBucket } from "../object-storage/versioned-bucket.js";
 
 export function explain({ location, cures }: VersionedBucket, { kind, message }: BucketFailure): HistoryProblem {
-  if (kind === "unreadable") return historyProblem(kind, `The backend cannot give it out: ${message}`);
+  if (kind === "unreadable") return historyProblem(kind, `The backend cannot return this version: ${message}`);
   return historyProblem(kind, `${location}: ${message}`, ...(kind === "failed" ? [] : [cures[kind]]));
 }
 

@@ -31,7 +31,7 @@ export function isExample(file: string, directory: string): boolean {
   const folders = path.relative(directory, file).toLowerCase().split(path.sep);
   const name = folders.pop() ?? "";
   if (folders[0] === "tests" || templateExtension.test(name)) return true;
-  // Beside the root `mail-templates`, that name says whose file it is.
+  // Ignore the root's own name, so that `mail-templates.tfvars` is not taken for a template.
   const rootName = isWithin(file, directory) ? undefined : path.basename(directory).toLowerCase();
   const isTelling = (part: string): boolean => part !== rootName;
   const parts = name.split(".").filter(isTelling);

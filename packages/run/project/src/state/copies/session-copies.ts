@@ -113,7 +113,9 @@ export class SessionCopies {
   get undoLifetime(): string | undefined {
     if (this.#own === undefined) return undefined;
     const lifetime = describeLifetime(this.#own, this.#existing);
-    return this.#parts.machineCopies ? `This works only for you, on this machine. ${lifetime}` : lifetime;
+    return this.#parts.machineCopies
+      ? `The copy is stored on this machine, so this works only for you, here. ${lifetime}`
+      : lifetime;
   }
 
   restoreCommand(id: string): string {

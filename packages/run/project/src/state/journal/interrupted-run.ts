@@ -15,19 +15,19 @@ export function interrupted(
   const parts: string[] = [];
   if (wasChanged)
     parts.push(
-      "Changes that it had made and not saved yet have been added to the state.",
-      "They were added without asking because the stored state is exactly the one that it left. If somebody has restored that version since, check the plan for objects that no longer belong here.",
+      "An earlier apply stopped before it could save the state. The changes that it had finished have been added to the state from its journal, the log that an apply writes as it goes.",
+      "They were added without asking because the stored state is exactly as that apply left it. If somebody has restored the state to that version since, check the plan for objects that no longer belong here.",
     );
   const created = open.filter((operation) => mayHaveCreated(operation, state));
   const others = open.filter((operation) => !mayHaveCreated(operation, state));
   if (created.length > 0)
     parts.push(
       ...describeCreates(created.map(unknownOutcome), config),
-      '"landform state recover -discard ADDRESS" takes one off this list.',
+      '"landform state recover -discard ADDRESS" takes one off this list, once you have checked it. That changes no infrastructure.',
     );
   if (others.length > 0)
     parts.push(
-      `It is not known how these operations ended; the objects are looked at again:\n${listOperations(others)}`,
+      `It is not known how these operations ended, so their objects are read again:\n${listOperations(others)}`,
     );
   return warning(parts.join("\n\n"), open);
 }
@@ -61,7 +61,7 @@ export function describeCreates(creates: readonly UnknownOutcome[], config: Modu
 /** About a journal that was not recovered, because the run that writes it may still be under way. */
 export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
   const detail =
-    "An apply is still running or was interrupted, so its last changes may not be in the state yet. The next operation that locks the state, such as a plan, adds or lists them.";
+    "An apply is still running or was interrupted, so its last changes may not be in the state yet. If no apply is running, run a plan: it adds those changes to the state, or lists the ones that need your decision.";
   return { severity, summary: "The state may be incomplete", detail };
 }
 
@@ -69,19 +69,19 @@ export const incompleteJournal: Diagnostic = {
   severity: "warning",
   summary: "The journal of an interrupted run is incomplete",
   detail:
-    "Part of the journal is cut off or damaged, for example by a full disk. That run may have changed objects that are neither in the state nor named here. Compare the next plan with what exists before you apply it.",
+    "An apply logs each change in a journal, so that the state can be completed if it is killed. Part of the journal is cut off or damaged, for example by a full disk. That run may have changed objects that are neither in the state nor named here. Compare the next plan with what exists before you apply it.",
   extra: { kind: "journalFailure" },
 };
 
 /** A journal is in side objects that this run's credentials may not list. */
 export function hiddenJournal(problem: string): Diagnostic {
-  const detail = `Its last changes are recorded in objects beside the state, which this run may not read: ${problem}\n\nBefore you apply, run a plan with the credentials of that run. Otherwise its last objects are created again.`;
+  const detail = `The last changes of an interrupted apply are in its journal, which the backend stores next to the state. These credentials may not read it: ${problem}\n\nBefore you apply, run a plan with the credentials of that run. Otherwise its last objects are created again.`;
   return { ...incompleteJournal, detail };
 }
 
 /** The side objects may not be listed or read, so it is unknown what they hold. */
 export function deniedJournal(problem: string, remedy = "Use credentials that may list and read them."): Diagnostic {
-  const detail = `This run may not list or read the objects beside the state: ${problem}\n\nThey may hold copies of the state, and the journal of an interrupted apply, whose objects would be created again. ${remedy}`;
+  const detail = `These credentials may not list or read the files that landform stores next to the state in the backend: ${problem}\n\nThey may hold copies of the state, and the journal of an interrupted apply, whose objects would be created again. ${remedy}`;
   return {
     severity: "warning",
     summary: "Cannot check for interrupted runs",
@@ -96,7 +96,7 @@ export function isDeniedJournal({ extra }: Diagnostic): boolean {
 
 export function undecryptable(place: string, problem: string): Diagnostic {
   return warning(
-    `Its last changes may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`,
+    `The last changes of an interrupted apply may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`,
     [],
   );
 }
@@ -106,13 +106,13 @@ export function unusableJournal(place: string, problem: string): Diagnostic {
   return {
     severity: "warning",
     summary: "The journal of an interrupted run cannot be read",
-    detail: `That run may have created objects that the state lacks. Its journal is in ${place}, but ${problem}. Run a plan with the credentials and the version of landform that wrote it. Or import those objects, and delete the journal.`,
+    detail: `An interrupted apply may have created objects that the state lacks. Its journal, the log of its changes, is in ${place}, but ${problem}. Run a plan with the credentials and the version of landform that wrote it. Or import those objects, and delete the journal.`,
     extra: { kind: "unusableJournal" },
   };
 }
 
 export function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic {
-  const detail = `That run used another backend configuration, so its changes have not been added to this state. To save them, initialize that configuration again and run a plan. After an apply here, only "state recover" can add the objects of these operations:\n${listOperations(operations)}`;
+  const detail = `The interrupted apply used another backend configuration, so its changes have not been added to this state. To save them, initialize that configuration again and run a plan. After an apply here, only "state recover" can add the objects of these operations:\n${listOperations(operations)}`;
   return warning(detail, operations);
 }
 
@@ -122,7 +122,7 @@ export function notStored(refusal: Diagnostic | undefined): Diagnostic {
     refusal === undefined
       ? "Without a lock, an apply that is still running cannot be told from one that was interrupted."
       : `The state could not be written: ${reasonOf(refusal)}`;
-  const detail = `${reason}\n\nThis operation takes that apply's journal into account, and leaves the stored state as it is. The next apply saves the recovered changes.`;
+  const detail = `${reason}\n\nAnother apply has made changes that the stored state lacks. This command takes them into account, from that apply's journal, and leaves the stored state as it is. The next apply saves the recovered changes.`;
   return { severity: "warning", summary: "The state may be incomplete", detail };
 }
 

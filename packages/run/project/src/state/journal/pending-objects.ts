@@ -43,14 +43,16 @@ export function describeObjects(objects: readonly PendingObject[]): readonly str
   const reasons = others.map(({ address, id, conflict = "it has no ID that can be shown" }) => {
     return `  - ${address}${id === undefined ? "" : ` (id ${literal(id)})`}: ${conflict}`;
   });
-  const imports = `It created these objects, which the state lacks. Import those that still belong here; some resource types expect another form of ID:`;
-  const adoptions = `It created these objects, whose values only its journal has. If they still belong here, add them with "state recover -adopt":`;
+  const imports = `The interrupted apply created these objects, which the state lacks. Import those that still belong here; some resource types expect another form of ID:`;
+  const adoptions = `The interrupted apply created these objects, whose values are only in its journal, the log of its changes. If they still belong here, add them with "state recover -adopt":`;
   return [
     ...(blocks.length === 0 ? [] : [imports, ...blocks]),
     ...(local.length === 0 ? [] : [[adoptions, ...local.map(({ address }) => `  - ${address}`)].join("\n")]),
     ...(reasons.length === 0
       ? []
-      : [`It created these objects, for which there is no import block:\n${reasons.join("\n")}`]),
+      : [
+          `The interrupted apply created these objects, for which no import block can be suggested:\n${reasons.join("\n")}`,
+        ]),
   ];
 }
 
@@ -62,7 +64,7 @@ export function notAdopted({ objects, open }: PendingRun, dialect: Dialect): Dia
     ? "Its option -adopt adds the objects to the state, and -discard ends this warning."
     : "Once you have dealt with these objects, its option -discard ends this warning.";
   const parts = [
-    "The stored state is not the one that it left, or that cannot be proved. Its objects may have been released or deleted since, so nothing has been added to the state.",
+    "An earlier apply stopped before it could save the state, and the state may have been changed since. Somebody may have deleted that apply's objects or moved them elsewhere, so nothing has been added to the state.",
     ...describeObjects(objects.map(pendingObject)),
     ...(open.length === 0 ? [] : [`These objects may have been created:\n${listOperations(open)}`]),
     `"${command}" shows this list again. ${advice}`,

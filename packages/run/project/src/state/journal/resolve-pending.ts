@@ -124,7 +124,7 @@ function refusal(address: string, listed: readonly PendingObject[]): Diagnostic 
   const conflict = listed.find((object) => object.address === address)?.conflict;
   const detail =
     conflict === undefined
-      ? `No pending object has the address ${address}. Run "state recover" without options to list them.`
+      ? `No object that an interrupted apply left out of the state has the address ${address}. Run "state recover" without options to list them.`
       : `${address} cannot be adopted, because ${conflict}. Move or remove that one first, or delete the duplicate by hand and use -discard.`;
   return { severity: "error", summary: "Cannot adopt object", detail };
 }
@@ -133,7 +133,7 @@ const notDeleted: Diagnostic = {
   severity: "error",
   summary: "Failed to discard the journal",
   detail:
-    "The journal's objects beside the state could not be deleted. Try again with credentials that may delete them.",
+    "The journal of the interrupted apply, which the backend stores next to the state, could not be deleted. Try again with credentials that may delete them.",
 };
 
 const partlyDiscarded: Diagnostic = {

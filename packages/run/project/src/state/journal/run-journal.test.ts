@@ -218,7 +218,8 @@ describe("the apply halts", () => {
 });
 
 describe("a journal that fails", () => {
-  const fallback = "From here on, each change starts only once the state itself records it.";
+  const fallback =
+    "The apply continues more slowly: from here on, each change starts only once the state itself records it.";
   const failure = (consequence) => ({
     severity: "warning",
     summary: "Failed to write the journal",

@@ -369,7 +369,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   #onFileFailure(problem: string): void {
     if (!this.#options.snapshots.isAllowed)
       this.#options.notify(
-        journalFailed(problem, "The server allows no intermediate snapshots, so do not kill this run."),
+        journalFailed(
+          problem,
+          "The server does not let a run save the state before it ends, so do not kill this run: its changes would be missing from the state.",
+        ),
       );
     else if (this.#carrier === "none") this.#useSnapshots(problem);
     else this.#options.notify(journalFailed(problem, "The journal in the backend is not affected."));
@@ -382,7 +385,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     if (this.#isEnded) return;
     if (problem !== undefined)
       this.#options.notify(
-        journalFailed(problem, "From here on, each change starts only once the state itself records it."),
+        journalFailed(
+          problem,
+          "The apply continues more slowly: from here on, each change starts only once the state itself records it.",
+        ),
       );
     this.#options.snapshots.reschedule();
   }

@@ -45,13 +45,13 @@ it("gives the commands that settle each kind", async () => {
     `If an object exists, import it by its ID:
   tofu import 'a.b["it'\\''s"]' ID
   tofu import 'a.new' ID`,
-    `The journal has these objects. If they still belong here, add them:
+    `The interrupted apply created these objects, but did not save them in the state. If they still belong here, add them:
   landform state recover -adopt 'a.d'`,
-    `These were being replaced. Look for a second object beside the state's, and delete it by hand:
+    `These were being replaced. Look for a second object besides the one that is in the state, and delete it by hand:
   - a.c`,
     `These cannot exist twice, but their provisioners or actions may have run. If those must not run again, apply once without them:
   - null_resource.e`,
-    `If an object may be created again, discard its record:
+    `If an object does not exist, or creating it again does no harm, discard its record:
   landform state recover -discard 'a.b["it'\\''s"]'
   landform state recover -discard 'a.old'
   landform state recover -discard 'a.c'

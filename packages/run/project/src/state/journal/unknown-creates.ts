@@ -64,16 +64,22 @@ export function settlingSteps(
     group.map(({ address }) => `${recover} ${option} ${quotedWord(address)}`);
   return [
     ...step("If an object exists, import it by its ID:", imports),
-    ...step("The journal has these objects. If they still belong here, add them:", commandsFor(adoptable, "-adopt")),
     ...step(
-      "These were being replaced. Look for a second object beside the state's, and delete it by hand:",
+      "The interrupted apply created these objects, but did not save them in the state. If they still belong here, add them:",
+      commandsFor(adoptable, "-adopt"),
+    ),
+    ...step(
+      "These were being replaced. Look for a second object besides the one that is in the state, and delete it by hand:",
       listOf(replace),
     ),
     ...step(
       "These cannot exist twice, but their provisioners or actions may have run. If those must not run again, apply once without them:",
       listOf(sideEffect),
     ),
-    ...step("If an object may be created again, discard its record:", commandsFor(creates, "-discard")),
+    ...step(
+      "If an object does not exist, or creating it again does no harm, discard its record:",
+      commandsFor(creates, "-discard"),
+    ),
     ...step("To discard all records that are left:", creates.length > 1 ? [`${recover} -discard`] : []),
   ];
 }

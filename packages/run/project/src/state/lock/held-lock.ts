@@ -261,8 +261,8 @@ function track<T>(pending: Set<Promise<unknown>>, request: Promise<T>): Promise<
 
 function heartbeatRefused(problem: string, isSafe: boolean): Diagnostic {
   const consequence = isSafe
-    ? 'This run holds its lock without a lease, so no other run takes it over. If this run is killed, release the lock with "force-unlock".'
-    : "The lock could not be replaced with one that has no lease, so another run may take it over. This run would then stop without writing the state.";
+    ? 'This run continues, and its lock will not expire by itself. If this run is killed, release the lock with "force-unlock".'
+    : "This run continues, but its lock can expire, so another run may take it over. This run would then stop without writing the state.";
   const detail = `The heartbeat, which shows that this run is alive, could not be written: ${problem}\n\n${consequence}`;
   return { severity: "warning", summary: "The state lock has no heartbeat", detail };
 }
@@ -273,7 +273,7 @@ function changesNotAnnounced(problem: string): Diagnostic {
 }
 
 function lockNotPrepared(problem: string): Diagnostic {
-  const detail = `The lock could not be made to outlast an outage: ${problem}\n\nNothing was changed. Run the command again when the backend answers.`;
+  const detail = `Before it changes anything, a run makes sure that its state lock stays even if the connection to the backend breaks. That has failed: ${problem}\n\nNothing was changed. Run the command again when the backend answers.`;
   return { severity: "error", summary: "Failed to keep the state lock", detail };
 }
 
@@ -281,7 +281,7 @@ export const lockLost: Diagnostic = {
   severity: "error",
   summary: "State lock lost",
   detail:
-    "This run no longer holds the state lock: someone forced it open, or its lease expired. Another run may be using the state, so this run did not write it.",
+    "This run no longer holds the state lock: someone ran force-unlock, or the lock expired while this run was suspended or offline. Another run may be using the state, so this run did not write it.",
   extra: { kind: "lockLost" },
 };
 

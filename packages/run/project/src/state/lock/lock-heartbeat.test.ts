@@ -11,7 +11,7 @@ import {
 
 useFakeClock();
 
-const safeWithout = expect.stringContaining("This run holds its lock without a lease");
+const safeWithout = expect.stringContaining("its lock will not expire by itself");
 const mayBeTakenOver = expect.stringContaining("another run may take it over");
 
 const hasLease = (server) => server.lock.info !== "";

@@ -59,8 +59,8 @@ describe("a holder that has stopped beating", () => {
     const { warnings, hold } = newRun(lockedServer(61));
     await hold();
     expect(warnings).toEqual([
-      "The state lock seems abandoned: The state is locked by ann@laptop. The holder was last seen 61s ago, by its clock. This run takes the lock over unless a heartbeat arrives within 15s.",
-      "Took over an expired state lock: The lock other of ann@laptop had no heartbeat for longer than its lease, so this run released it.",
+      "The state lock seems abandoned: The state is locked by ann@laptop. The run that holds the lock was last seen 61s ago, when it reported that it is still running. It had not begun to change anything, so this run takes the lock over unless that run reports again within 15s.",
+      "Took over an expired state lock: The run of ann@laptop that held the lock other stopped reporting that it is still running, and had not begun to change anything. So this run has released that lock, and continues.",
     ]);
   });
 
@@ -100,7 +100,7 @@ describe("a holder that has stopped beating", () => {
     });
     const [{ detail }] = (await run.acquire()).errors;
     expect([run.server.lock, holdersAtRead]).toEqual([held, ["test"]]);
-    expect(detail).toContain("Its heartbeat could not be read: refused");
+    expect(detail).toContain("Its heartbeat, which shows whether it is still running, could not be read: refused");
   });
 
   it("gets its lock back if it announces a change, and the answer to the unlock is lost", async () => {
@@ -116,7 +116,7 @@ describe("a holder that has stopped beating", () => {
     run.locking.tryLock = (info) => (info.id === "other" ? refuse() : tryLock(info));
     afterUnlock(run, () => beat(run.server, 0, { mayHaveBegun: true }));
     const { errors, seconds } = await run.acquire();
-    expect([errors[0].detail, seconds]).toEqual([expect.stringContaining("could not give it back: refused"), 15]);
+    expect([errors[0].detail, seconds]).toEqual([expect.stringContaining("could not put it back: refused"), 15]);
   });
 
   it("loses the lock to only one of two waiting runs", async () => {

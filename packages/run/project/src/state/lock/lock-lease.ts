@@ -40,15 +40,15 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
     if (looksExpired && isNew) options.notify(watching(holder, last, waitMs));
     if (looksExpired && (await sleepUnlessEnded(Math.min(waitMs, beatMs), options.signal))) return tryLock(info);
     return refusal(
-      `It has begun no change. If it has died, a run takes the lock over ${formatSeconds(last.leaseMs)} after that; -lock-timeout waits for this.`,
+      `It has begun no change. If it stays silent for ${formatSeconds(last.leaseMs)} in all, the next run takes the lock over. To wait for that, add -lock-timeout.`,
     );
   };
   const { holder } = locking;
   return { tryLock, unlock: (id) => locking.unlock(id), ...(holder && { holder: holder.bind(locking) }) };
 }
 
-const activeHolder = "It may have begun to change objects, so no run takes its lock over.";
-const silentHolder = `It has gone silent, but may only be suspended. ${activeHolder}`;
+const activeHolder = "It may have begun to change objects, so its lock is never released automatically.";
+const silentHolder = `It has gone silent, but may only be suspended and could still continue. ${activeHolder}`;
 
 type Refusal = Extract<LockAttempt, { kind: "held" }> & { readonly holder: LockInfo };
 
@@ -82,24 +82,25 @@ async function takeOver(
 /** Why the holder must get its lock back. A failed read does not show that it is still silent. */
 async function findObjection(holder: LockInfo, sideObjects: SideObjects): Promise<string | undefined> {
   const stored = await sideObjects.get(heartbeatName);
-  if (stored.kind !== "done") return `Its heartbeat could not be read: ${stored.message}\n${activeHolder}`;
+  if (stored.kind !== "done")
+    return `Its heartbeat, which shows whether it is still running, could not be read: ${stored.message}\n${activeHolder}`;
   return decodeHeartbeat(stored.value, holder)?.mayHaveBegun === true ? activeHolder : undefined;
 }
 
 function notRestored({ who }: LockInfo, problem: string): string {
-  return `This run had released that lock, and could not give it back: ${problem}\nMake sure that the run of ${who} has ended before you try again.`;
+  return `This run released that run's lock in order to take it over, and then could not put it back: ${problem}\nMake sure that the run of ${who} has ended before you try again.`;
 }
 
 function tookOver({ id, who }: LockInfo): Diagnostic {
-  const detail = `The lock ${id} of ${who} had no heartbeat for longer than its lease, so this run released it.`;
+  const detail = `The run of ${who} that held the lock ${id} stopped reporting that it is still running, and had not begun to change anything. So this run has released that lock, and continues.`;
   return { severity: "warning", summary: "Took over an expired state lock", detail };
 }
 
 function lastSeen({ time }: Heartbeat): string {
-  return `The holder was last seen ${formatSeconds(Math.max(0, Date.now() - time))} ago, by its clock.`;
+  return `The run that holds the lock was last seen ${formatSeconds(Math.max(0, Date.now() - time))} ago, when it reported that it is still running.`;
 }
 
 function watching({ who }: LockInfo, last: Heartbeat, waitMs: number): Diagnostic {
-  const detail = `The state is locked by ${who}. ${lastSeen(last)} This run takes the lock over unless a heartbeat arrives within ${formatSeconds(waitMs)}.`;
+  const detail = `The state is locked by ${who}. ${lastSeen(last)} It had not begun to change anything, so this run takes the lock over unless that run reports again within ${formatSeconds(waitMs)}.`;
   return { severity: "warning", summary: "The state lock seems abandoned", detail };
 }
