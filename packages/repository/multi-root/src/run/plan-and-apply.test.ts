@@ -48,7 +48,7 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect((await destroy({ excludes: ["c:terraform_data.absent"] })).summary.destroy).toBe(3);
     const targeted = await destroy({ targets: ["a:terraform_data.x", "c:terraform_data.absent"] });
     expect(await targeted.summaryText()).toContain(
-      "These roots depend on this one, and keep objects that may use what this plan destroys: c.",
+      "These roots depend on this one, and keep objects that may use what this\nplan destroys: c.",
     );
     await expect(destroy({ targets: ["c:terraform_data.absent"], withDependencies: true })).rejects.toThrow(
       "In a: The objects that -target leaves in c",
