@@ -4,6 +4,6 @@ export { inputsFromEnvironment } from "./inputs.js";
 export { createJudge } from "./judge.js";
 export { loadPolicySet } from "./load-policy-set.js";
 export type { NamedText, PolicySet } from "./policy-set.js";
-export { type PolicyTestCase, type PolicyTestFile, runPolicyTests } from "./run-tests.js";
+export { type PolicyTestCase, runPolicyTests } from "./run-tests.js";
 export type { ModuleSubject, ProviderSubject, ResourceSubject, Subject } from "./subjects.js";
 export type { Verdict } from "./verdict.js";

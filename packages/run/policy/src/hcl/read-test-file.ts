@@ -38,7 +38,7 @@ export interface TestFile {
   readonly mocks: readonly Mock[];
 }
 
-export interface Mock {
+interface Mock {
   readonly subject: Subject;
   readonly range: SourceRange;
   readonly expectsFailure: boolean;
