@@ -39,3 +39,9 @@ it.each([
   const { code, stderr } = await run(line);
   expect([code, stderr]).toEqual([exitCode, expect.not.stringContaining("Put options first")]);
 });
+
+it("formats nothing if -check follows a directory", async () => {
+  box.write({ "loose/a.tfvars": "a  =  1\n" });
+  expect(await run("fmt loose -check")).toMatchObject({ code: 2, stdout: "" });
+  expect(await run("fmt -check loose")).toMatchObject({ code: 3, stdout: expect.stringContaining("a.tfvars") });
+});

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { type Diagnostic, fileProblem, hasErrors, limits, type SourceLookup } from "@landform/diagnostics";
@@ -55,9 +56,11 @@ export const fmt: Command = {
     const isSelected =
       filter.length === 0 ? () => true : (await import("../groups/terragrunt-syntax.js")).fileFilter(filter);
     if (typeof isSelected === "string") return reportError(context, "Invalid filter", isSelected);
+    // `fmt . -check` fails at "-check". Terraform has rewritten the files by then, which nobody wants of a check.
+    const lateOptions = targets.filter((target) => /^--?[a-z]/.test(target) && !existsSync(target));
     const job = new FormatJob(context, parsed.flags, isSelected);
     if (targets.length === 1 && targets[0] === "-") await job.formatInput();
-    else for (const target of targets) await job.formatTarget(target || ".");
+    else for (const target of lateOptions.length > 0 ? lateOptions : targets) await job.formatTarget(target || ".");
     if (report(context, job.problems, { sources: job.sources })) return errorCode;
     if (!parsed.flags.check || job.unformatted === 0) return 0;
     return parsed.flags.hcl ? 1 : unformattedCode;
