@@ -75,6 +75,7 @@ it.each([
   [`state rm un*:${address}`, '"un*" is a pattern'],
   [`state rm app:${address}`, "app@dev, app@prod"],
   ["state recover -restore 2026-03-02T09:15:00Z", "No such version"],
+  ["state locks -freeze INC-1: net:", "This state cannot be frozen"],
   ["state diff 2026-03-02T09:15:00Z", "No such version"],
 ])("refuses %s", async (line, error) => {
   expect((await fail(line)).replace(/\s+/g, " ")).toContain(error);
@@ -109,6 +110,19 @@ it.each(["app@dev", "unit"])("edits only the state of %s, and can restore it", a
   expect(await succeed("state list -all")).toBe(before.replace(`${root}:${address}\n`, ""));
   await succeed(`state push -force ${root}: ${box.directory}/saved.tfstate`);
   expect(await succeed("state list -all")).toBe(before);
+});
+
+it("writes no state from the root's file if the working directory has one of that name", async () => {
+  const before = await succeed("state pull net:");
+  for (const line of [
+    "state push -force net: terraform.tfstate",
+    "state recover -auto-approve -restore terraform.tfstate net:",
+    `state rm -state=terraform.tfstate net:${address}`,
+  ])
+    expect(await fail(line)).toContain("Ambiguous file");
+  expect(await succeed("state pull net:")).toBe(before);
+  await succeed(`state rm -dry-run -state=terraform.tfstate .:${address}`);
+  await succeed(`-root=net state rm -dry-run -state=terraform.tfstate ${address}`);
 });
 
 it("names the roots first only before it initializes or changes them", async () => {

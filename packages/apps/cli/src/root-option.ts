@@ -50,7 +50,7 @@ export async function placeOfCommand(
     const { withEnvironmentWorkspace } = await import("./groups/all-roots.js");
     return { directory, env: await withEnvironmentWorkspace(directory, env), options };
   }
-  const { openEnvironment } = await import("./groups/all-roots.js");
+  const { ambiguousStateFile, openEnvironment } = await import("./groups/all-roots.js");
   const [command = "", member] = options.rest;
   const use = {
     takesAll: hasTrait(command, "-all") || hasTrait(`${command}_${member}`, "-all"),
@@ -59,6 +59,8 @@ export async function placeOfCommand(
   };
   const { value: environment, ...failure } = await openEnvironment(options.root, directory, env, use);
   if (environment === undefined) return { directory, env, options, failure };
+  const ambiguity = use.isListedName ? ambiguousStateFile(options.rest, directory, environment.directory) : undefined;
+  if (ambiguity !== undefined) return { directory, env, options, failure: { diagnostics: [ambiguity] } };
   const backendConfig = hasTrait(command, "initsBackend") ? environment.backendConfig : [];
   const rest = options.rest.toSpliced(1, 0, ...backendConfig.map((each) => `-backend-config=${each}`));
   return { directory: environment.directory, env: environment.env, options: { ...options, rest }, environment };

@@ -4,7 +4,7 @@ export const needInput: readonly string[] = ["apply", "import", "init", "plan", 
 
 /** The options whose value may be the next word. */
 const takesValue =
-  /^-(?:backend-config|backup|backup-out|changed-since|restore|since|limit|contains|show|where|exclude|filter|from-module|generate-config-out|id|json-out-dir|lock-timeout|out|out-dir|parallelism|plan|plugin-dir|policy|replace|report-file|report-format|root|root-parallelism|json-into|lint|module|deprecation|state|state-out|target-file|exclude-file|invoke|target|var|var-file)$/;
+  /^-(?:backend-config|backup|backup-out|changed-since|freeze|restore|since|limit|contains|show|where|exclude|filter|from-module|generate-config-out|id|json-out-dir|lock-timeout|out|out-dir|parallelism|plan|plugin-dir|policy|replace|report-file|report-format|root|root-parallelism|json-into|lint|module|deprecation|state|state-out|target-file|exclude-file|invoke|target|var|var-file)$/;
 
 /** The options of a run on many units. Like Terragrunt's own options, they are not passed on. */
 const selectsUnits =

@@ -1,6 +1,9 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
 import { splitRootAddress } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, escapeLine, quoted } from "@landform/diagnostics";
 import { environmentsIn } from "@landform/repository";
+import { takeFlags } from "@landform/system";
 import { isOptionValue } from "@landform/terragrunt";
 import type { GlobalOptions } from "../arguments/global-options.js";
 import { hasTrait } from "../command-traits.js";
@@ -26,10 +29,9 @@ const tofuAliases: ReadonlyMap<string, string> = new Map([
 /** Turn `ROOT:ADDRESS`, and `ROOT:` alone as the first operand, into `-root=ROOT`. `directory` is the working directory. */
 export function takeRootOfOperands(options: GlobalOptions, directory: string): GlobalOptions | Diagnostic {
   const { rest } = options;
-  const words = rest.slice(0, rest[0] === "state" ? 2 : 1);
-  const name = tofuAliases.get(words.join("_")) ?? words.join("_");
+  const { name, length } = commandOf(rest);
   const operands = [...rest.entries()]
-    .filter(([at, word]) => at >= words.length && !word.startsWith("-") && !isOptionValue(rest, at))
+    .filter(([at, word]) => at >= length && !word.startsWith("-") && !isOptionValue(rest, at))
     .map(([at, word]) => ({ at, ...splitRootAddress(word) }));
   const alone = operands.slice(0, 1).find(({ root, address }) => root !== undefined && address === "");
   const addresses = operands.filter((each) => each !== alone).slice(0, addressCounts.get(name) ?? 0);
@@ -44,6 +46,33 @@ export function takeRootOfOperands(options: GlobalOptions, directory: string): G
   }
   const plainWords = new Map(addresses.map(({ at, address }) => [at, address]));
   return { ...options, root, rest: rest.flatMap((word, at) => (at === alone?.at ? [] : (plainWords.get(at) ?? word))) };
+}
+
+/**
+ * After `ROOT:`, paths start in the root's directory. A command that writes must not use the root's file if the user may
+ * mean one of that name in `directory`, the working directory. `rest` is the command without its `ROOT:`.
+ */
+export function ambiguousStateFile(
+  rest: readonly string[],
+  directory: string,
+  rootDirectory: string,
+): Diagnostic | undefined {
+  const { name, length } = commandOf(rest);
+  if (!hasTrait(name, "writes")) return undefined;
+  const pushed = name === "state_push" ? rest.slice(length).slice(-1) : [];
+  const { taken } = takeFlags(rest, ["restore", "state", "state-out", "backup", "backup-out"]);
+  for (const file of [...pushed, ...taken.map(({ value }) => value)]) {
+    const [here, inRoot] = [path.resolve(directory, file), path.resolve(rootDirectory, file)];
+    if (file === "" || here === inRoot || !existsSync(here)) continue;
+    const detail = `${quoted(file)} is a file in the current directory, but this command looks for files in the directory of the root that you named. Nothing was changed. Write the full path of the one that you mean:\n\n  ${escapeLine(here)}\n  ${escapeLine(inRoot)}`;
+    return { severity: "error", summary: "Ambiguous file", detail };
+  }
+  return undefined;
+}
+
+function commandOf(rest: readonly string[]): { readonly name: string; readonly length: number } {
+  const words = rest.slice(0, rest[0] === "state" ? 2 : 1);
+  return { name: tofuAliases.get(words.join("_")) ?? words.join("_"), length: words.length };
 }
 
 function isRoot(directory: string): boolean {

@@ -18,7 +18,7 @@ export { checkSavedPlan, isEnvironmentRefused, runInEnvironment } from "../all-r
 export { modulesLock } from "../all-roots/lock-modules.js";
 export { backendMigrate } from "../all-roots/migrate-command.js";
 export { reportUndeclaredState, withInstalledEnvironment } from "../all-roots/plain-command.js";
-export { takeRootOfOperands } from "../all-roots/root-operands.js";
+export { ambiguousStateFile, takeRootOfOperands } from "../all-roots/root-operands.js";
 export { commandForAllRoots } from "../all-roots/run-on-all-roots.js";
 export { showOverridesOfEnvironment } from "../all-roots/show-overrides.js";
 export { stackClean, stackGenerate, stackOutput } from "../all-roots/stack-commands.js";
