@@ -212,7 +212,7 @@ function showDiscarded(context: CommandContext, recovered: readonly string[], di
   for (const line of lines.length === 0 ? [nothing] : lines) showMessage(context, sentence(line));
 }
 
-const nothing = "Nothing is pending. No interrupted apply has left changes to recover.";
+const nothing = "Nothing is pending. No record of an interrupted apply was found.";
 
 function listed(heading: string, items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : [[heading, ...items.map((item) => `  - ${item}`)].join("\n")];

@@ -63,6 +63,6 @@ export function registryMoves({ root, dialect, env }: Project, before: State): r
     const detail = `${move} ${other.productName} then looks for them there. To keep the registry, use -dialect=${other.name}.`;
     return [{ severity: "warning", summary: "Providers will move to another registry", detail }];
   }
-  const detail = `${move} No file or option here chooses ${dialect.productName}: it is only landform's default. Write dialect = "${other.name}" in landform.hcl and run init to keep the registry, or dialect = "${nameOf(dialect)}" to move. -dialect does the same for one command.`;
+  const detail = `${move} Nothing here clearly asks for ${dialect.productName}, so this may be unintended. Write dialect = "${other.name}" in landform.hcl and run init to keep the registry, or dialect = "${nameOf(dialect)}" to move. -dialect does the same for one command.`;
   return [{ severity: "error", summary: "State belongs to another tool", detail }];
 }

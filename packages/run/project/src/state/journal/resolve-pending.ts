@@ -133,7 +133,7 @@ const notDeleted: Diagnostic = {
   severity: "error",
   summary: "Failed to discard the journal",
   detail:
-    "The journal of the interrupted apply, which the backend stores next to the state, could not be deleted. Try again with credentials that may delete them.",
+    "The journal of the interrupted apply, which the backend stores next to the state, could not be deleted. Try again with credentials that may delete it.",
 };
 
 const partlyDiscarded: Diagnostic = {
