@@ -131,7 +131,7 @@ describe("the summary", () => {
             triggers_replace can't be changed in place
               main.tf:5  triggers_replace = var.round
             causes 3 more changes:
-                ~ 3 terraform_data.user: input
+                ~ 3 terraform_data.user: input (known after apply)
       -/+ terraform_data.secret: triggers_replace (sensitive value)
             triggers_replace can't be changed in place
               main.tf:17

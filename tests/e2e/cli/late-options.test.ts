@@ -12,7 +12,8 @@ beforeAll(() => run("apply -auto-approve"));
 it.each([
   ["apply saved -auto-approve", 1, "Error: Too many command line arguments"],
   ["output o -json", 1, "Error: Unexpected argument"],
-  ["state rm terraform_data.a -dry-run", 1, "Error: "],
+  ["state rm terraform_data.a -dry-run", 1, "Error: Failed to parse command-line flags"],
+  ["state list terraform_data.a -id=x", 1, "Error: Failed to parse command-line flags"],
   ["state mv terraform_data.a terraform_data.b -dry-run", 1, "Exactly two arguments expected"],
   ["fmt . -check", 2, "No file or directory at -check"],
   ["why terraform_data.a -refresh=false", 1, "Error: Failed to parse command-line flags"],
@@ -25,7 +26,7 @@ it.each([
   const { code, stderr } = await run(line);
   expect([code, stderr]).toEqual([exitCode, expect.stringContaining(error)]);
   expect(stderr.match(/Put options first: \S+/g)).toEqual([`Put options first: ${/ (-[\w-]+)\S*$/.exec(line)?.[1]}`]);
-  expect(stderr).not.toContain("hunter2");
+  expect(stderr).not.toMatch(/hunter2|Variable name required/);
   expect((await run("state list")).stdout).toBe("terraform_data.a\n");
 });
 

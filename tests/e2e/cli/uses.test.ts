@@ -385,6 +385,8 @@ generate "g" {\n  path = "g.txt"\n  if_exists = "skip"\n  contents = dependency.
   ../c:inputs.vpc             ../c/terragrunt.hcl:7
   output.id                   ../../modules/net/main.tf:2
 
+The search ends at resources and data sources. What uses those in turn is not listed, and may change too.
+
 Not fully searched: 1 of 5 roots: ../c (its source has not been fetched).\n`);
     expect(await users(box, "modules/app:var.zone")).toEqual(["live/a:logs", "live/b:logs", "live/d:logs"]);
     expect(await users(box, "live/c:output.any")).toEqual(["live/d:server"]);

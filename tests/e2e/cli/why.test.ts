@@ -54,7 +54,7 @@ output "o" { value = sort(local.l)[0] }`,
               local.label
                 main.tf:6  label = "...\${var.size}"
                 var.size
-                  main.tf:2  default of size (may be what changed)
+                  main.tf:2  default of size (a cause if this changed since the last apply)
       "
     `);
   });
@@ -81,7 +81,7 @@ resource "terraform_data" "a" {
         - input.edited changes
               main.tf:7  edited = var.edited
               var.edited
-                main.tf:4  default of edited (may be what changed)
+                main.tf:4  default of edited (a cause if this changed since the last apply)
         - input.file changes
               main.tf:7  file = var.file.web.size
               var.file.web.size

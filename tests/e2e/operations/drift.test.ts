@@ -109,7 +109,7 @@ describe("drift", () => {
     expect(await box.run("drift -var-file=prod.tfvars -detailed-exitcode")).toEqual({
       code: 2,
       stderr: "",
-      stdout: `Changed outside, and kept by these edits:
+      stdout: `Changed outside. To keep these changes, the code needs the edits below:
   acme_item.app
     size: 2 → 5  (prod.tfvars:3)
       Check the comment at prod.tfvars:3, which may now be wrong.
@@ -120,7 +120,7 @@ describe("drift", () => {
 -size  = 2 # at night
 +size  = 5 # at night
 
-Changed outside, and left for you:
+Changed outside, and left for you to keep or undo:
   acme_item.app
     kind: "disk-prod-x" → "disk-prod-y"
       main.tf:8: An edit here would also change dev.tfvars.

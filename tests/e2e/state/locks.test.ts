@@ -93,7 +93,7 @@ describe("over all roots", () => {
   Actor:     night-shift
   Commit:    ${commit}
   Age:       2h, since TIME
-  Heartbeat: TIME ago
+  Heartbeat: TIME ago (a live run sends one every 5s)
 Roots: 1 locked, 1 not locked.
 `,
     );
@@ -151,7 +151,9 @@ describe("a freeze", () => {
   it("stops each command that locks at once, and does not advise force-unlock", async () => {
     const { box, run } = await oneRoot();
     await run("apply -auto-approve");
-    expect(await run("state locks -freeze=INC-1", 0, { env: job })).toBe("State: frozen\n");
+    expect(await run("state locks -freeze=INC-1", 0, { env: job })).toMatch(
+      /^State: frozen\nNobody can apply .* -thaw .*\n$/,
+    );
     box.write({ "main.tf": `${server.block("app")}${item}output "o" { value = 1 }` });
     const lines = ["plan", "apply -auto-approve", "destroy -auto-approve", "state rm", "taint"];
     for (const line of lines) {

@@ -75,7 +75,7 @@ describe("landform upgrade NAME", () => {
       Plan: 0 to add, 1 to change, 0 to destroy.
 
       Update (1)
-        .terraform/modules/app/main.tf:9  default of open (may be what changed)
+        .terraform/modules/app/main.tf:9  default of open (a cause if this changed since the last apply)
           ~ module.app.terraform_data.rule: input true → false
 
       The new release changes these defaults. No edit restores the old values, since a new default may be a fix:

@@ -24,7 +24,7 @@ export const advisedRule = ({ output }) => /lifecycle ".*" \{.*\}/.exec(output)?
 export function possiblyCreated({ output }) {
   const [, detail = ""] = output.replace(/^\[\.\] ?/gm, "").split("Error: Objects may already exist");
   // What follows the list, such as the JSON of a saved plan, names other objects too.
-  const [list] = detail.split("Nothing was changed");
+  const [list] = detail.split("No infrastructure was changed");
   const addresses = list.match(/(?:module\.\w+\.)?(?:cloud|inner)_\w+\.\w+(?:\[[^\]]+\])?/g) ?? [];
   return [...new Set(addresses.map((address) => address.replaceAll("\\", "")))];
 }

@@ -2,6 +2,7 @@
 
 import { escapeLine } from "@landform/diagnostics";
 import type { Usage } from "./arguments/help.js";
+import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command } from "./command.js";
 
 /** These have no error of Terraform's to keep, and would take the option for an address, a name or a file. */
@@ -18,12 +19,17 @@ const refusingCommands: ReadonlySet<string> = new Set([
   "why",
 ]);
 
+/** These would report the option as an invalid address. OpenTofu's `-json` may stand anywhere in them. */
+const takingAddresses: ReadonlySet<string> = new Set(["state_list", "state_rm"]);
+
 const takingOptionsAnywhere: ReadonlySet<string> = new Set(["backend_migrate", "providers_schema"]);
 
 /** Run the command `name`, and say to put options first if it fails with one after an operand. */
 export function withLateOptionAdvice(command: Command, name: string): Command["run"] {
   if (refusingCommands.has(name)) return refusingLateOptions(command);
   return async (context, argv) => {
+    if (takingAddresses.has(name) && takeSwitch(argv, "json").rest.length === argv.length)
+      return refusingLateOptions(command)(context, argv);
     const code = await command.run(context, argv);
     const advice = code === 0 || takingOptionsAnywhere.has(name) ? undefined : lateOptionAdvice(argv, command.usage);
     if (advice !== undefined) context.terminal.err(`\n${advice}\n`);

@@ -241,6 +241,7 @@ export {
 } from "./state/journal/resolve-pending.js";
 export { settlingSteps } from "./state/journal/unknown-creates.js";
 export { findLocking } from "./state/lock/find-locking.js";
+export { heartbeatSeconds } from "./state/lock/lock-heartbeat.js";
 export { markedFileOf, saveWithMarks } from "./state/save-with-marks.js";
 export type { StateOptions } from "./state/state-options.js";
 export { StateSession } from "./state/state-session.js";

@@ -79,7 +79,8 @@ function isRoot(directory: string): boolean {
   return environmentsIn(directory, new DiagnosticList()).environments.length > 0;
 }
 
-const betweenRoots = "To move an object to another root, write a moved block in landform.roots.hcl.";
+const betweenRoots =
+  'To move an object to another root, first move its code there. Then, in a directory above both roots, run "landform moves -all -write" to write a moved block in landform.roots.hcl, and "landform apply -all" to move the object between the states.';
 
 function severalRoots(name: string, root: string, other: string): Diagnostic {
   const advice = name === "state_list" ? "Add -all to read several." : "Name only one.";

@@ -84,15 +84,24 @@ export async function showRootsPlan(
 }
 
 function planToShow(plan: RootsPlan, format: PlanFormat, run: Job["run"]): RootsPlan {
-  if (format === "summary") return { ...plan, roots: plan.roots.map((root) => withoutPrintedErrors(root, run)) };
-  return format === "text" ? withShortRenameErrors(plan) : plan;
+  const roots = plan.roots.map(withoutRefusedChanges);
+  if (format === "summary") return { ...plan, roots: roots.map((root) => withoutPrintedErrors(root, run)) };
+  return format === "text" ? withShortRenameErrors({ ...plan, roots }) : { ...plan, roots };
+}
+
+/** The creations that were refused are neither listed nor counted. */
+function withoutRefusedChanges(root: RootPlan): RootPlan {
+  const { shown: _, ...rest } = root;
+  return isRefusedRename(root) ? rest : root;
 }
 
 /** A summary still says that the root has failed. */
 function withoutPrintedErrors(root: RootPlan, { hasPrinted }: Job["run"]): RootPlan {
   const findings = root.findings.filter((each) => !hasPrinted(root.name, each));
   if (findings.length === root.findings.length) return root;
-  return { ...root, findings, notes: [...new Set([...root.notes, "Planning failed."])] };
+  const isComplete = root.shown !== undefined && !root.shown.plan.errored;
+  const note = isComplete ? "An error keeps this plan from being applied." : "Planning failed.";
+  return { ...root, findings, notes: [...new Set([...root.notes, note])] };
 }
 
 /** Its error has the blocks for the roots file, and has been reported already. */

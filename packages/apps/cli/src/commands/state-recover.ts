@@ -1,5 +1,6 @@
 import { type AddressPattern, isPattern, parsePattern } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { commandFor } from "@landform/dialect";
 import {
   adoptPending,
   describeCreates,
@@ -137,15 +138,14 @@ function show(
       : ["The state may have changed since a run was interrupted.", ...describeObjects(objects)]),
     ...describeCreates(unknown, project.root),
   ];
-  const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const advice = `${canAdopt ? "-adopt adds the known objects to the state. " : ""}-discard forgets what the next plan would not add by itself, and -discard ADDRESS only the objects that match. Give the option to "state recover"; no infrastructure is changed.`;
   const isComplete = !isDenied(diagnostics);
   const none = isComplete
     ? nothing
     : "The state itself and this machine record no interrupted run, but the backend could not be checked for one.";
   const unconfirmed = [...unconfirmedObjects(session.manager.state).keys()];
   const parts = [
-    ...(paragraphs.length === 0 ? [] : [...paragraphs, advice]),
+    ...paragraphs,
+    ...nextSteps(value, commandFor(project.dialect.target)),
     ...listed(
       'An apply read these objects back, and found them missing or different from what it had applied. Repair them, or accept each as it is with "state recover -discard ADDRESS":',
       unconfirmed,
@@ -168,6 +168,22 @@ function show(
   };
   showMessage(context, { text: `${text}\n`, line: { level: "info", message: text, fields } });
   return 0;
+}
+
+/** The commands that settle what is pending, each below its purpose. */
+function nextSteps({ recoverable, objects, unknown }: PendingRecovery, command: string): readonly string[] {
+  const step = (purpose: string, args: string): string => `${purpose}\n  ${command} ${args}`;
+  const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
+  const steps = canAdopt ? [step("To add the finished changes to the state now:", "state recover -adopt")] : [];
+  if (unknown.length > 0) steps.push(step("If you find an object that may have been created:", "import ADDRESS ID"));
+  if (objects.length + unknown.length > 0)
+    steps.push(
+      step(
+        "If an object does not exist, or does not belong in this state, take it off the list. That changes no infrastructure:",
+        "state recover -discard ADDRESS",
+      ),
+    );
+  return steps;
 }
 
 async function adoptObjects(

@@ -1,7 +1,7 @@
 import { escapeLine } from "@landform/diagnostics";
 import { formatPlainJson } from "@landform/json-output";
 import type { WorkspaceLock } from "@landform/multi-root";
-import type { LockAction, LockChange, StateLock, TakenLock } from "@landform/project";
+import { heartbeatSeconds, type LockAction, type LockChange, type StateLock, type TakenLock } from "@landform/project";
 
 export function locksDocument(locks: readonly WorkspaceLock[], now: number): string {
   const entries = locks.map(({ root, workspace, change }) => ({
@@ -50,7 +50,15 @@ export function locksText(locks: readonly WorkspaceLock[], action: LockAction, n
     ...(counts.length === 0 ? [] : [`${counted}: ${counts.join(", ")}.\n`]),
     ...(failed.length === 0 ? [] : [`${failureLabels[action.kind]}: ${failed.join(", ")}\n`]),
   ];
-  return [...entries, ...summary].join("");
+  const changes = locks.flatMap(({ change }) => change ?? []);
+  return [...entries, ...summary, freezeNote(changes, action)].join("");
+}
+
+/** What a new freeze means, or nothing. */
+export function freezeNote(changes: readonly LockChange[], action: LockAction): string {
+  return action.kind === "freeze" && changes.some(({ isChanged }) => isChanged)
+    ? "Nobody can apply to a frozen state, and a plan works with -lock=false. A freeze does not expire: to end it, run this command with -thaw instead of -freeze.\n"
+    : "";
 }
 
 const countedAs: Readonly<Record<StateLock["kind"], string>> = {
@@ -83,7 +91,7 @@ export function lockText(lock: StateLock, now: number): string {
     Age: created
       ? `${ageText(created, now)}, since ${created.toISOString().slice(0, 19).replace("T", " ")} UTC`
       : "unknown",
-    Heartbeat: kind === "frozen" ? undefined : heartbeatText(lastHeartbeat, now),
+    Heartbeat: kind === "frozen" ? undefined : heartbeatText(lock, now),
     Info: isDescribed ? undefined : info,
   };
   const lines = Object.entries(facts).flatMap(([name, value]) => (value ? `  ${`${name}:`.padEnd(11)}${value}` : []));
@@ -100,8 +108,12 @@ function isTaken(lock: StateLock): lock is TakenLock {
   return lock.kind === "locked" || lock.kind === "frozen";
 }
 
-function heartbeatText(last: TakenLock["lastHeartbeat"], now: number): string {
-  return last instanceof Date ? `${ageText(last, now)} ago` : (last ?? "none");
+function heartbeatText({ lastHeartbeat, info }: TakenLock, now: number): string {
+  if (lastHeartbeat === undefined) return "none (this holder sends none, even while it runs)";
+  if (lastHeartbeat === "unknown") return lastHeartbeat;
+  const seconds = heartbeatSeconds(info);
+  const usual = seconds === undefined ? "" : ` (a live run sends one every ${Math.ceil(seconds)}s)`;
+  return `${ageText(lastHeartbeat, now)} ago${usual}`;
 }
 
 /** The two largest units, such as `3h 20m`. */

@@ -208,12 +208,12 @@ function sectionsAboutPlans({ environments, seconds, files }: Comparison): reado
     {
       title:
         additions.length > 0
-          ? "When applying these plans, landform would differ from your present tool as follows. To turn that off, set exact = true in landform.hcl:"
+          ? "When it applies these plans, landform may take extra steps that your present tool does not:"
           : "Nothing in these plans calls for the extra steps that landform can take in an apply, such as retrying a failed deletion.",
       lines: additions,
     },
     ...files.map(({ file, text }) => ({
-      title: `To make landform behave like the release that it was compared with, commit this in ${file}:`,
+      title: `To keep landform planning like the release that it was compared with, commit this in ${file}:`,
       lines: text.trimEnd().split("\n"),
     })),
     ...(unpinned.length > 0

@@ -109,10 +109,13 @@ function driftText(
     : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
   const rest = left.length === 0 ? [] : [`${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left.`];
   return [
-    ...section("Changed outside, and kept by these edits:", kept),
+    ...section(
+      `Changed outside. To keep these changes, the code ${isWritten ? "now has" : "needs"} the edits below:`,
+      kept,
+    ),
     ...diffs,
     ...ignored,
-    ...section("Changed outside, and left for you:", left),
+    ...section("Changed outside, and left for you to keep or undo:", left),
     ...(pending.length > 0 ? [pendingText(pending)] : []),
     `${style.bold([...(kept.length > 0 ? [edits] : []), ...rest].join(" "))}\n`,
   ].join("\n");

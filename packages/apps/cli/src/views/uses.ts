@@ -31,6 +31,7 @@ export function usesText(subject: string, search: Search<Use>, view: UsesView): 
         `  ${detail}`,
       ],
     ),
+    ["The search ends at resources and data sources. What uses those in turn is not listed, and may change too."],
   ];
   return paragraphs(subject, sections, search, view);
 }

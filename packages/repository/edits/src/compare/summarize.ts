@@ -23,6 +23,6 @@ export function filesToCommit(dialects: ReadonlyMap<string, string>, common: str
   const own = [...dialects].filter(([, dialect]) => dialect !== shared);
   return [...(common === undefined ? [] : [[common, shared] as const]), ...own].map(([directory, dialect]) => ({
     file: withSlashes(path.join(directory, "landform.hcl")),
-    text: `dialect = "${dialect}"\n# exact = true # apply as Terraform and OpenTofu do, without landform's extra steps\n`,
+    text: `dialect = "${dialect}"\n# exact = true # optional: uncomment to turn off landform's extra steps in an apply\n`,
   }));
 }

@@ -23,15 +23,19 @@ export function failOnLikelyRenames(plans: readonly RootPlan[], run: RootsRun, c
 
 /** `chdir` is where `moves -all` must run, and `file` describes the roots file. */
 export function abandonedStateError(left: LikelyRename, chdir: string, file = rootsFileName): Diagnostic {
-  const command = `${commandFor({ chdir })} moves -all -write`;
+  const command = commandFor({ chdir });
   const { block, removal } = left;
   const toKeep = block
-    ? [`To keep them, add this to ${file}, or run "${command}":`, indented(rootsMovesText([block]))]
+    ? [
+        `To keep them, run "${command} moves -all -write". It adds this block to ${file}:`,
+        indented(rootsMovesText([block])),
+      ]
     : [`To keep them, add a moved block to ${file}, from "${removal.from}" to the environment that takes them over.`];
   const paragraphs = [
     causeOf(left),
     ...toKeep,
-    "If this is a new copy, and the old objects should stay as they are, add this instead:",
+    `"${command} apply -all" then moves the objects from the old state to the new one.`,
+    "If this is a new copy, and the old objects should stay as they are, add this to that file instead:",
     indented(removedBlockText(removal)),
   ];
   return rootError("Objects would be created twice", paragraphs.join("\n\n"));

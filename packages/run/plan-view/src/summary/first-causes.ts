@@ -42,7 +42,7 @@ export function withDoubt(step: CauseStep): CauseStep {
   return step.isData || statesDoubt(step) ? step : { ...step, text: `${step.text} ${doubt}`.trimStart() };
 }
 
-const doubt = "(may be what changed)";
+const doubt = "(a cause if this changed since the last apply)";
 
 export function statesDoubt({ text }: CauseStep): boolean {
   return text.endsWith(doubt);

@@ -87,7 +87,7 @@ it("shows an inserted block, and only the real changes of those that it shifts",
 it("pairs elements by the values that stay known", () => {
   const change = edit([{ port: 80, protocol: "TCP" }], [{ port: 1, protocol: "TCP" }, { port: 80 }]);
   expect(linesOf({ ...change, after_unknown: { v: [{}, { protocol: true }] } })).toEqual([
-    'a.b: v + {port = 1, protocol = "TCP"}, v[1].protocol',
+    'a.b: v + {port = 1, protocol = "TCP"}, v[1].protocol (known after apply)',
   ]);
 });
 

@@ -48,10 +48,15 @@ export function leafPhrases(items: readonly ReviewItem[], isWanted: (cause: Caus
     const isUniform = new Set(owners.map((leaves) => leaves.map(phraseOf).join())).size === 1;
     const share =
       owners.length < items.length ? ` (in ${formatCount(owners.length)} of ${formatCount(items.length)})` : "";
-    const leaves = isUniform ? first : first.slice(0, 1).map((leaf) => ({ ...leaf, change: "" }));
+    const leaves = isUniform ? first.map(withUnknownValue) : first.slice(0, 1).map((leaf) => ({ ...leaf, change: "" }));
     return leaves.map((leaf) => ({ ...leaf, phrase: phraseOf(leaf) + share }));
   });
   return mostImportantFirst(merged).map(({ phrase }) => phrase);
+}
+
+/** A name alone would not say why its values are missing. */
+function withUnknownValue(leaf: ChangedLeaf): ChangedLeaf {
+  return leaf.change === "" ? { ...leaf, change: "(known after apply)" } : leaf;
 }
 
 /** The leaves that have a cause other than the provider's own computing. */

@@ -18,7 +18,7 @@ export async function guardUnknownCreates(
   const list = repeated.map(({ address }) => `  - ${address}`).join("\n");
   const parts = [
     `An interrupted apply may have created these objects, and this plan would create them a second time:\n${list}`,
-    "Nothing was changed. Check whether each object exists, run the command below that fits, and then plan and apply again.",
+    "No infrastructure was changed. Check whether each object exists, run the command below that fits, and then plan and apply again.",
     ...settlingSteps(repeated, project),
   ];
   const extra = {

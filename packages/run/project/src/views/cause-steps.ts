@@ -270,7 +270,8 @@ function originStep(origin: Origin, lookup: SourceLookup): CauseStep {
 /** An uncertain origin stands under a heading that says so. The setting of a fallback states its own doubt. */
 function withDoubtOf({ isUncertain, isFallback }: Origin, line: CauseStep): CauseStep {
   if (!isUncertain && !isFallback) return line;
-  const text = line.isSetting && !isUncertain ? `${line.text} (may be what changed)` : line.text;
+  const text =
+    line.isSetting && !isUncertain ? `${line.text} (a cause if this changed since the last apply)` : line.text;
   return { isUncertain: true, ...line, text };
 }
 
@@ -286,7 +287,7 @@ const evidenceWords: Readonly<Record<NonNullable<DataPlace["evidence"]>, string>
 function dataStep({ filename, line, evidence }: DataPlace, isUncertain = false): CauseStep {
   return {
     location: escapeLine(line === undefined ? filename : `${filename}:${line}`),
-    text: `${evidence ? evidenceWords[evidence] : ""}${isUncertain ? " (may be what changed)" : ""}`.trimStart(),
+    text: `${evidence ? evidenceWords[evidence] : ""}${isUncertain ? " (a cause if this changed since the last apply)" : ""}`.trimStart(),
     isSetting: true,
     isData: true,
     ...(evidence && { hasNewValue: true }),

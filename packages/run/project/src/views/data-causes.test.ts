@@ -128,7 +128,7 @@ it.each([
 ])("blames no data file for %s", async (_, body, name, ...edit) => {
   const summary = await summaryAfter(body, name, ...edit);
   expect(summary).toContain(`${name}:`);
-  expect(summary).not.toMatch(/^ +\S+\.(?:yaml|json|csv|tftpl)(?!.*may be what changed)/m);
+  expect(summary).not.toMatch(/^ +\S+\.(?:yaml|json|csv|tftpl)(?!.*a cause if this changed since the last apply)/m);
 });
 
 const init = 'triggers_replace = templatefile("init.tftpl", { key = var.key })';
@@ -138,7 +138,7 @@ const members = `for_each = toset(flatten([for name in fileset("teams", "*.csv")
 it("doubts a variable that has nothing new, and shows the value of each replaced instance", async () => {
   const body = 'count = 2\ntriggers_replace = "${var.a} ${var.b} ${count.index}"';
   const summary = await summaryAfter(body, "terraform.tfvars", "two", "six");
-  expect(summary).toMatch(/sets b\n.*sets a \(may be what changed\)/);
+  expect(summary).toMatch(/sets b\n.*sets a \(a cause if this changed since the last apply\)/);
   expect(summary).toContain('a[1]: triggers_replace "one two 1" → "one six 1"');
 });
 
@@ -146,11 +146,13 @@ it("names every variable of a file that may be behind a secret", async () => {
   const body = 'triggers_replace = sensitive(join("", [var.size, var.a, var.b, var.c, var.key]))';
   const summary = await summaryAfter(body, "terraform.tfvars", "rsa", "dsa");
   expect(summary).toContain("triggers_replace (sensitive value)");
-  expect(summary).toContain("terraform.tfvars  sets size, a, b, c, key (may be what changed)");
+  expect(summary).toContain("terraform.tfvars  sets size, a, b, c, key (a cause if this changed since the last apply)");
 });
 
 it("names the pattern of a deleted file whose rows were instances", async () => {
-  expect(await summaryAfter(members, "teams/dev.csv")).toContain("teams/*.csv  (may be what changed)");
+  expect(await summaryAfter(members, "teams/dev.csv")).toContain(
+    "teams/*.csv  (a cause if this changed since the last apply)",
+  );
 });
 
 it("finds a new key only in the file that it is named after", async () => {
@@ -193,8 +195,8 @@ it.each([
 ])("names the fallback and the file that has lost an override in %s", async (value) => {
   const summary = await summaryAfter(`triggers_replace = ${value}`, "prod.yaml", "size: large\n", "");
   expect(placesIn(summary)).toEqual([
-    "defaults.yaml:1  has the new value (may be what changed)",
-    "prod.yaml  (may be what changed)",
+    "defaults.yaml:1  has the new value (a cause if this changed since the last apply)",
+    "prod.yaml  (a cause if this changed since the last apply)",
   ]);
 });
 
@@ -211,7 +213,9 @@ it.each([
 ])("has no certain cause for a deleted override in %s", async (value, name, deleted, named) => {
   const summary = await summaryAfter(`input = ${value}`, name, deleted, "");
   expect(summary).toContain(named);
-  expect(placesIn(summary).filter((place) => !place.endsWith("(may be what changed)"))).toEqual([]);
+  expect(
+    placesIn(summary).filter((place) => !place.endsWith("(a cause if this changed since the last apply)")),
+  ).toEqual([]);
 });
 
 it.each([
@@ -230,12 +234,14 @@ it("counts all the places that it leaves out", async () => {
 
 it("names only the file if the search exceeds its budget", async () => {
   const summary = await summaryAfter('input = file("flags.yaml")', "flags.yaml", /false/g, "true");
-  expect(summary.match(/flags\.yaml\S* {2}.*/g)).toEqual(["flags.yaml  (may be what changed)"]);
+  expect(summary.match(/flags\.yaml\S* {2}.*/g)).toEqual([
+    "flags.yaml  (a cause if this changed since the last apply)",
+  ]);
 });
 
 it.each(["input", "triggers_replace"])("names the constant that %s is computed from", async (name) => {
   const summary = await summaryAfter(`${name} = md5(local.size)`, "common.tf", '"small"', '"large"');
-  expect(summary).toMatch(/common\.tf:\d+ {2}local\.size \(may be what changed\)/);
+  expect(summary).toMatch(/common\.tf:\d+ {2}local\.size \(a cause if this changed since the last apply\)/);
 });
 
 it.each([
@@ -243,16 +249,16 @@ it.each([
   ['sensitive(local.big) ? "a" : "b"', "local.big"],
 ])("quotes a literal bool, unless it is made sensitive: %s", async (value, line) => {
   const summary = await summaryAfter(`input = ${value}`, "common.tf", "big = true", "big = false");
-  expect(summary).toContain(`common.tf:18  ${line} (may be what changed)`);
+  expect(summary).toContain(`common.tf:18  ${line} (a cause if this changed since the last apply)`);
 });
 
 it.each([
-  ['triggers_replace = "${local.prefix}-db"', "shop", "store", "sets b (may be what changed)"],
-  ["input = md5(local.prefix)", "shop", "store", "sets b (may be what changed)"],
+  ['triggers_replace = "${local.prefix}-db"', "shop", "store", "sets b (a cause if this changed since the last apply)"],
+  ["input = md5(local.prefix)", "shop", "store", "sets b (a cause if this changed since the last apply)"],
   ["triggers_replace = local.prefix", "var.b", "var.c", "sets c\n"],
   ["input = local.prefix", "var.b", "var.c", "sets c\n"],
 ])("names the local value between a variable file and %s", async (body, old, next, setting) => {
   const summary = await summaryAfter(body, "common.tf", old, next);
   expect(summary).toContain(setting);
-  expect(summary).toMatch(/common\.tf:17 .*\(may be what changed\)/);
+  expect(summary).toMatch(/common\.tf:17 .*\(a cause if this changed since the last apply\)/);
 });

@@ -15,7 +15,9 @@ function doubted(origin: CauseStep): CauseStep {
   const steps = origin.steps.map((step) => {
     if (!step.isSetting) return doubted(step);
     const statesDoubt = step.isData || step.isUncertain;
-    return isCertain || statesDoubt ? step : { ...step, text: `${step.text} (may be what changed)` };
+    return isCertain || statesDoubt
+      ? step
+      : { ...step, text: `${step.text} (a cause if this changed since the last apply)` };
   });
   return { ...origin, steps };
 }

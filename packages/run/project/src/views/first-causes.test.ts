@@ -52,7 +52,7 @@ it("starts with the new range of a network, and names each consequence once", as
                 3 terraform_data.private_subnet (also for triggers_replace[1]), terraform_data.private_table,
                 3 terraform_data.public_association, terraform_data.public_route,
                 3 terraform_data.public_subnet (also for triggers_replace[1]), terraform_data.public_table
-              ~ module.vpc.terraform_data.internet_gateway: input
+              ~ module.vpc.terraform_data.internet_gateway: input (known after apply)
     "
   `);
   expect(markdown.match(/terraform_data\.\w+/)?.[0]).toBe("terraform_data.vpc");
@@ -83,7 +83,7 @@ it("puts what leads to a destruction first, and folds only what follows", async 
         ~ terraform_data.source: input 1 → 2
             causes 2 more changes:
               -/+ terraform_data.follower (only if triggers_replace changes)
-                ~ terraform_data.last: input
+                ~ terraform_data.last: input (known after apply)
         ~ terraform_data.alone: input 1 → 2
 
     Create (1), leading to Replace (1)

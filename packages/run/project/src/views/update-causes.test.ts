@@ -184,7 +184,9 @@ it("has the same causes in Markdown and on the page, and no secret", async () =>
 
 it("follows a data source to the argument that has the new value", async () => {
   const summary = await summaryAfter({ "logs:Get": "logs:Put" });
-  expect(summary.match(/policy\.tf.*/g)).toEqual(["policy.tf:2  data.demo_policy.logs.json (may be what changed)"]);
+  expect(summary.match(/policy\.tf.*/g)).toEqual([
+    "policy.tf:2  data.demo_policy.logs.json (a cause if this changed since the last apply)",
+  ]);
 });
 
 it("names an inserted block, and not the first of its type", async () => {

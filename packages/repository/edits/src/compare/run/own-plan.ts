@@ -81,4 +81,4 @@ function additionsIn({ changes, exact }: Plan): readonly string[] {
 }
 
 const aroundDeletions =
-  "A deletion that fails is retried after the updates that may unblock it, and a new object waits for the deletion of one with the same name.";
+  "The plan deletes or replaces objects. If a deletion fails, landform retries it after the updates that may unblock it. If a new object needs the cloud name of a deleted one, such as a bucket's name, its creation waits for that deletion.";

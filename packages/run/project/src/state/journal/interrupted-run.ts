@@ -16,7 +16,6 @@ export function interrupted(
   if (wasChanged)
     parts.push(
       "An earlier apply stopped before it could save the state. The changes that it had finished have been added to the state from its journal, the log that an apply writes as it goes.",
-      "They were added without asking because the stored state is exactly as that apply left it. If somebody has restored the state to that version since, check the plan for objects that no longer belong here.",
     );
   const created = open.filter((operation) => mayHaveCreated(operation, state));
   const others = open.filter((operation) => !mayHaveCreated(operation, state));

@@ -22,6 +22,12 @@ export function leaseInfo({ id }: LockInfo, leaseMs: number): string {
   return `landform run ${id}, with a lease of ${leaseMs / 1000}s`;
 }
 
+/** The seconds between two heartbeats, if a lock's `info` names its lease. */
+export function heartbeatSeconds(info: string): number | undefined {
+  const lease = /^landform run \S+, with a lease of ([\d.]+)s/.exec(info)?.[1];
+  return lease === undefined ? undefined : Number(lease) / beatsPerLease;
+}
+
 export function hasLease({ info }: LockInfo): boolean {
   return info.startsWith("landform run ");
 }

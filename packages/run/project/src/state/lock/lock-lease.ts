@@ -47,7 +47,8 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
   return { tryLock, unlock: (id) => locking.unlock(id), ...(holder && { holder: holder.bind(locking) }) };
 }
 
-const activeHolder = "It may have begun to change objects, so its lock is never released automatically.";
+const activeHolder =
+  "It may have begun to change objects, so its lock does not expire. A lease only frees the lock of a run that goes silent before its first change.";
 const silentHolder = `It has gone silent, but may only be suspended and could still continue. ${activeHolder}`;
 
 type Refusal = Extract<LockAttempt, { kind: "held" }> & { readonly holder: LockInfo };
