@@ -106,7 +106,7 @@ it("puts what leads to a destruction first, and folds only what follows", async 
       - \`terraform_data.source\`: \`input 1 → 2\`
         - causes 2 more changes:
           - Replace \`terraform_data.follower\` (only if triggers_replace changes)
-          - Update \`terraform_data.last\`: \`input\`
+          - Update \`terraform_data.last\`: \`input (known after apply)\`
       - \`terraform_data.alone\`: \`input 1 → 2\`
 
     **Create (1), leading to Replace (1)**
