@@ -174,8 +174,7 @@ function show(
 function nextSteps({ recoverable, objects, unknown }: PendingRecovery, command: string): readonly string[] {
   const step = (purpose: string, args: string): string => `${purpose}\n  ${command} ${args}`;
   const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const steps = canAdopt ? [step("To add the finished changes to the state now:", "state recover -adopt")] : [];
-  if (unknown.length > 0) steps.push(step("If you find an object that may have been created:", "import ADDRESS ID"));
+  const steps = canAdopt ? [step("To add the recorded changes to the state now:", "state recover -adopt")] : [];
   if (objects.length + unknown.length > 0)
     steps.push(
       step(
