@@ -31,8 +31,9 @@ export async function writeDeclarations(root: string, outdir: string): Promise<v
   };
   for (const [name, source] of libraryEntries(root)) {
     want(source, [everything]);
-    const entry = path.join("lib", `${name}.d.ts`);
-    await write(path.join(outdir, entry), `export * from "${specifierOf(path.join("types", source), entry)}";\n`);
+    const entry = path.join(outdir, "lib", `${name}.d.ts`);
+    const types = path.relative(path.dirname(entry), path.join(outdir, "types")).replaceAll(path.sep, "/");
+    await write(entry, `export * from "${types}/${flatName(source)}.js";\n`);
   }
   const declarations = new Map<string, string>();
   // A set's iterator also visits what is added during the loop.
@@ -49,9 +50,9 @@ export async function writeDeclarations(root: string, outdir: string): Promise<v
         : exported.get(specifier);
       if (imported === undefined) return specifier;
       want(imported, namesTaken(text.slice(0, offset), text.slice(offset + specifier.length)));
-      return specifierOf(imported, source);
+      return `./${flatName(imported)}.js`;
     });
-    declarations.set(declaration, rewritten);
+    declarations.set(`${flatName(source)}.d.ts`, rewritten);
   }
   for (const [file, text] of declarations) await write(path.join(outdir, "types", file), withoutLibraries(text));
   await rm(compiled, { recursive: true });
@@ -90,9 +91,9 @@ function withoutLibraries(text: string): string {
   return result;
 }
 
-function specifierOf(imported: string, importer: string): string {
-  const relative = path.relative(path.dirname(importer), imported).replaceAll(path.sep, "/").replace(/\.ts$/, ".js");
-  return relative.startsWith("../") ? relative : `./${relative}`;
+/** All declarations lie in one folder, because the source's folders would take most of a megabyte on a disk. */
+function flatName(source: string): string {
+  return source.replace(/\.ts$/, "").replace(/[\\/]/g, "_");
 }
 
 async function write(file: string, text: string): Promise<void> {
