@@ -64,6 +64,26 @@ it("checks what is deployed, in one root and in all", async () => {
   expect((await show("open", "-policies=../policies", "")).stderr).toContain("only for a saved plan");
 });
 
+it("does not pass all roots while one of their other workspaces has unchecked objects", async () => {
+  const box = sandbox({ ...guide, "app/main.tf": item('terraform.workspace == "default" ? "private" : "public"') });
+  const check = (env = {}) => box.run(["show", "-all", "-no-color", "-policies=policies"], { env });
+  for (const words of [
+    ["apply", "-auto-approve"],
+    ["workspace", "new", "old"],
+    ["workspace", "select", "default"],
+  ])
+    expect(await box.run(["-chdir=app", ...words])).toMatchObject({ code: 0 });
+  expect(await check()).toMatchObject({ code: 0 });
+
+  await box.run(["-chdir=app", "apply", "-auto-approve"], { env: { TF_WORKSPACE: "old" } });
+  expect(await check()).toMatchObject({ code: 1, stderr: expect.stringContaining("- app (workspace old)") });
+  expect(await check({ TF_WORKSPACE: "old" })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("Nothing is public"),
+  });
+  expect(await check({ TF_WORKSPACE: "default" })).toMatchObject({ code: 0 });
+});
+
 it("refuses a module before its download, and a provider before it is selected", async () => {
   const box = sandbox({
     "remote/main.tf": 'module "m" {\n  source = "git::file:///missing/repository?sshkey=hunter2-hunter2"\n}\n',

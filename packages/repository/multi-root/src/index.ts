@@ -93,6 +93,7 @@ export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from
 export { OwnPlanSaver } from "./run/save-own-plans.js";
 export { encodeRootsPlan, isRootsPlanFile, openRootsPlan, rootsInPlanFile } from "./run/saved-roots-plan.js";
 export { maskDependencySecrets, outputsOfRoots } from "./run/shown-outputs.js";
+export { unselectedStates } from "./run/unselected-states.js";
 export type { Component, Components } from "./select/find-components.js";
 export { draftRoots, findComponents, validateComponents } from "./select/on-demand.js";
 export {

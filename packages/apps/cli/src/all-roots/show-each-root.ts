@@ -1,9 +1,17 @@
 import { escapeLine } from "@landform/diagnostics";
-import { keptDependencies, matchNames, type OwnPlanFiles, planFileOf, type Root } from "@landform/multi-root";
+import {
+  keptDependencies,
+  matchNames,
+  type OwnPlanFiles,
+  planFileOf,
+  type Root,
+  unselectedStates,
+} from "@landform/multi-root";
 import { takeFlags } from "@landform/system";
 import { operandsLast } from "@landform/terragrunt";
 import { takeViewFlags } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { reportError } from "../views/report.js";
 import { inEachRoot } from "./in-each-root.js";
 import type { RootsJob } from "./roots-command.js";
 
@@ -26,7 +34,15 @@ export async function showEachRoot(
     context.terminal.err(`# ${escapeLine(root.name)}\n`);
     return showHere({ ...(format === "json" ? namingRoot(context, root) : context), typedArguments: args }, args);
   };
-  return inEachRoot({ ...job, selection }, showOne, { isBare: true });
+  const code = await inEachRoot({ ...job, selection }, showOne, { isBare: true });
+  if (own !== undefined || policies.length === 0) return code;
+  const unchecked = await unselectedStates(job.set, selection, job.run);
+  if (unchecked.length === 0) return code;
+  const detail = `The policies have not checked what is deployed in:
+${unchecked.map((name) => `  - ${escapeLine(name)}`).join("\n")}
+
+Select a stage with -root=@NAME, and another workspace with TF_WORKSPACE=NAME. To check only an environment, select it in the same way.`;
+  return reportError(job.context, "Some states are not checked", detail);
 }
 
 /** Give the document that the command prints the member `root`. It may be a server's text, so it is not parsed. */
