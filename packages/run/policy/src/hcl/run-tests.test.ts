@@ -66,7 +66,7 @@ describe("policy tests", () => {
 
 const library = process.env.LANDFORM_POLICY_LIBRARY;
 
-describe.skipIf(library === undefined)("HashiCorp's library (set LANDFORM_POLICY_LIBRARY)", () => {
+describe.skipIf(library === undefined)("HashiCorp's library (needs LANDFORM_POLICY_LIBRARY)", () => {
   const read = (pattern: string) =>
     globSync(join(library ?? "", "policies", pattern)).map((filename) => ({
       filename,
