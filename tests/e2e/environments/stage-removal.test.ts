@@ -44,9 +44,9 @@ it("destroys only stages by a pattern, also with their dependencies", async () =
   for (const options of ["-all -root=@pr*", "-root=network@pr*", "-root=@pr-*"])
     expect(await run(`destroy ${options} -auto-approve`, 1)).toContain("Ambiguous root");
   const text = await run("destroy -all -root=@pr-* -root=!@pr-2 -root=!@pr-3 -with-dependencies -auto-approve");
-  expect(text).toContain("were not named: network@dev.");
+  expect(text).toContain("did not name them: network@dev.");
   expect(filesIn("app/terraform.tfstate.d")).toEqual(["dev", "pr-2", "pr-demo", "prod"]);
-  expect(await run("destroy -all -root=@pr-d* -auto-approve")).toMatch(/not named: app@pr-demo.*No stage matches/);
+  expect(await run("destroy -all -root=@pr-d* -auto-approve")).toMatch(/not name them: app@pr-demo.*No stage matches/);
   expect(await run("workspace list -all -root=@pr-d*")).not.toContain("app@pr-demo pr-demo");
   for (const options of ["-all -root=@pr-d*", "-root=@pr-d*"])
     expect(await run(`output ${options}`)).toContain("shop-pr-demo");
@@ -64,11 +64,11 @@ it("applies a stage's branch only to the declared roots that the command names",
   expect(await run(`init ${stage}`)).toContain("network@dev");
   await run(`plan ${stage} -out-dir=plans`);
   await run(`apply ${stage} -out-dir=plans`);
-  expect(await run(`apply ${stage} -auto-approve`)).toContain("were not named: network@dev.");
+  expect(await run(`apply ${stage} -auto-approve`)).toContain("did not name them: network@dev.");
   expect(shared()).toBe(before);
   expect(box.read("app/terraform.tfstate.d/pr-1/terraform.tfstate")).toContain('"name": "a"');
   const both = "apply -all -root=@pr-1 -root=network@dev -with-dependents -auto-approve";
-  expect(await run(both)).toContain("were not named: app@dev.");
+  expect(await run(both)).toContain("did not name them: app@dev.");
   expect(shared()).toContain('"name": "a"');
   expect(box.read("app/terraform.tfstate.d/dev/terraform.tfstate")).not.toContain('"name": "a"');
 });

@@ -55,7 +55,7 @@ interface AffectedSearch {
 }
 
 export function sparedNote(names: readonly string[]): string {
-  return `Not destroyed, because they are permanent environments and -root did not name them: ${abbreviatedNameList(names)}.`;
+  return `Left unchanged, because they are permanent environments and -root did not name them: ${abbreviatedNameList(names)}.`;
 }
 
 /** The roots that a selection names, without the dependencies and dependents that it adds to those. Undefined after errors. */
