@@ -117,7 +117,7 @@ describe.skipIf(!havePostgres).concurrent(`rounds on the server (${withoutPostgr
       await approve(id);
     }
     expect((await server.settled(id)).status).toBe("applied");
-    expect(await server.log(first, "apply")).toContain("It starts without image,");
+    expect(await server.log(first, "apply")).toContain("The next round starts without image,");
   });
 
   it("names the run as the cause of a change by its variable, and does not count a kept object as destroyed", async () => {
