@@ -32,6 +32,7 @@ const methods = {
   state: {
     list: ["works"],
     resources: ["works"],
+    search: ["works", { contains: secret }],
     pull: ["works"],
     push: ["refused", '{"version":4,"serial":9,"lineage":"other"}', { force: true }],
     move: ["refused", "notes_note.a", "notes_note.z"],
@@ -60,6 +61,7 @@ const methods = {
   roots: {
     validate: ["works"],
     graph: ["works"],
+    search: ["works", { contains: secret }],
     outputs: ["works"],
     showLocks: ["works"],
     freeze: ["refused", "incident"],
