@@ -36,8 +36,9 @@ const actions: Readonly<Record<ObjectAction, readonly [text: string, tone: Tone,
 
 /** How far the apply has come with each object. The script keeps it current until the run ends. */
 export async function progressSection({ database, workspace, run }: RunPageRequest): Promise<Html> {
-  const isLive = run.endedAt === null;
-  if (!run.hasStartedApply) return live("progress", false, isLive);
+  const section = (content: Html | false): Html =>
+    html`<section id="progress" aria-label="Progress" ${run.endedAt === null && "data-live"}>${content}</section>`;
+  if (!run.hasStartedApply) return section(false);
   const counts = (await countProgress(database, [run.id])).get(run.id);
   const total = counts?.rows ?? 0;
   const rest =
@@ -48,7 +49,7 @@ export async function progressSection({ database, workspace, run }: RunPageReque
     html`${progressBar(counts)}${await objectTable(database, run, { number: 1, size: rowsOnRunPage })}${rest}`;
   const standing = run.endedAt === null ? [] : await readStanding(database, run.id);
   const stopped = standing.length > 0 && notice("bad", standing.join(" "));
-  return live("progress", html`<section aria-label="Progress">${stopped}${content}</section>`, isLive);
+  return section(html`${stopped}${content}`);
 }
 
 /** All objects of an apply, for a run that has too many for its own page. */
