@@ -190,6 +190,20 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     await expect(server.startRun(workspace, "")).rejects.toThrow("terraform-version");
   });
 
+  it("keeps each of several simultaneous changes to a workspace", async () => {
+    const project = await create("/organizations/default/projects", { name: "moved-to" });
+    const route = `/workspaces/${(await server.workspace()).id}`;
+    const settings = { "hold-destructive-plans": true, "speculative-enabled": false, "source-name": "tool" };
+    const bodies = [
+      resource({}, { project }),
+      ...Object.entries(settings).map(([name, value]) => resource({ [name]: value })),
+    ];
+    await Promise.all(bodies.map((body) => server.api("PATCH", route, body)));
+    const { attributes, relationships } = await server.api("GET", route);
+    expect(attributes).toMatchObject(settings);
+    expect(relationships.project.data.id).toBe(project);
+  });
+
   it("passes an execution mode and tags down, until a workspace has its own", async () => {
     await create("/organizations", { name: "first", "default-execution-mode": "local" });
     const { data } = resource({ name: "tagged" });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Store } from "../database/database.js";
+import type { Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { type InWorkspace, inProject, inWorkspace, organizationMember } from "../http/finders.js";
 import { pageRequest, validated } from "../http/input.js";
@@ -11,7 +11,13 @@ import type { Changes } from "../store/changes.js";
 import { findOrganization } from "../store/organizations.js";
 import type { Project } from "../store/projects.js";
 import { listWorkspaces, type WorkspaceFilter, workspaceOrders } from "../store/workspace-list.js";
-import { configureWorkspace, createWorkspace, type Workspace, type WorkspaceSettings } from "../store/workspaces.js";
+import {
+  configureWorkspace,
+  createWorkspace,
+  type Workspace,
+  type WorkspaceSettings,
+  workspaceForUpdate,
+} from "../store/workspaces.js";
 import { saveWithLink } from "../vcs/connect-workspace.js";
 import { checkPoolAllows, chosenPool } from "./chosen-pool.js";
 import { vcsRepo } from "./forge-resources.js";
@@ -53,7 +59,12 @@ export const workspaceRoutes: readonly Route[] = [
   }),
   route("POST /organizations/:organization/workspaces", "create-workspaces", inRequestedProject, async (request) => {
     const { database, given, project } = request;
-    const settings = await readSettings(request, { organization: project.organization, projectId: project.id }, given);
+    const settings = await readSettings(
+      database,
+      request,
+      { organization: project.organization, projectId: project.id },
+      given,
+    );
     const name = named(given.name, "A workspace");
     const workspace = await saveWithLink(database, { organization: project.organization }, given["vcs-repo"], (each) =>
       createWorkspace(each, project, { ...settings, name }),
@@ -131,33 +142,39 @@ async function projectOf(request: AuthenticatedRequest, organization: string, id
 }
 
 async function readSettings(
-  { database, token }: AuthenticatedRequest,
+  store: Store,
+  { token }: AuthenticatedRequest,
   { organization, projectId }: Pick<Workspace, "organization" | "projectId">,
   given: z.infer<z.ZodObject<typeof workspaceShape.attributes & typeof workspaceShape.relationships>>,
   before?: Workspace,
 ): Promise<Changes<WorkspaceSettings>> {
   const settings = settingsOf(given, before);
   const mode = settings.inheritsExecutionMode ? null : settings.executionMode;
-  const poolId = await chosenPool(database, {
+  const poolId = await chosenPool(store, {
     organization,
     mode,
     id: mode === null ? null : given["agent-pool-id"],
     present: before?.poolId ?? null,
   });
   if (poolId && poolId !== before?.poolId)
-    await checkPoolAllows(database, token, poolId, { kind: "workspace", id: before?.id, projectId });
+    await checkPoolAllows(store, token, poolId, { kind: "workspace", id: before?.id, projectId });
   return { ...settings, poolId, tagNames: given.tags, tags: given["tag-bindings"] };
 }
 
 async function update(request: WorkspaceCall): Promise<Response> {
   const { database, workspace } = request;
   const given = await readResource(request, workspaceShape);
-  const { project: projectId = workspace.projectId } = given;
+  const movedTo = given.project === workspace.projectId ? undefined : given.project;
   // Another project brings its variable sets, and with them its credentials.
-  for (const id of projectId === workspace.projectId ? [] : [workspace.projectId, projectId])
+  for (const id of movedTo === undefined ? [] : [workspace.projectId, movedTo])
     demand(request, "move-workspaces", { project: await projectOf(request, workspace.organization, id) });
-  const settings = { ...(await readSettings(request, { ...workspace, projectId }, given, workspace)), projectId };
-  const configure = (store: Store): Promise<Workspace> => configureWorkspace(store, workspace, settings);
+  const configure = async (transaction: Transaction): Promise<Workspace> => {
+    // Another request may have changed the workspace since this one read it, and its changes must stay.
+    const present = await workspaceForUpdate(transaction, workspace.id);
+    const projectId = movedTo ?? present.projectId;
+    const settings = await readSettings(transaction, request, { ...present, projectId }, given, present);
+    return configureWorkspace(transaction, present, { ...settings, projectId });
+  };
   const saved = await saveWithLink(database, workspace, given["vcs-repo"], configure);
   if (saved.name !== workspace.name) database.restoreWatch.noteWorkspace();
   return sendWorkspace(request, saved);
