@@ -615,6 +615,14 @@ describe("drift and its limits", () => {
     );
   });
 
+  it("does not point to a description that the edit itself corrects", async () => {
+    const world = cloud({ "main.tf": item('  description = "For orders"') });
+    await world.apply();
+    world.change({ a: { description: "For orders and refunds" } });
+    const { changes } = await world.drift();
+    expect(changes.map(({ comments }) => comments)).toEqual([undefined]);
+  });
+
   it("masks the secrets beside an edit", async () => {
     const main = `variable "pin" { sensitive = true }\n${variable("replicas", 1)}${item("  size = var.replicas")}`;
     const world = cloud({ "main.tf": main, "terraform.tfvars": "pin = 12\n" });

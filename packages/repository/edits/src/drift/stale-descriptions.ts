@@ -38,8 +38,11 @@ export function staleDescriptions(
       const isStale = (isDescription || commentLine.test(text)) && namesOldValue(text);
       return isStale ? { file, line: start.line + index, ...(isDescription && { isDescription }) } : [];
     });
+  const [changed] = change.path;
   const inDescriptions = contentOf(block.body)
     .attributes.filter(({ name, expression }) => name.endsWith("description") && expression.range.filename === filename)
+    // A description that has itself changed outside gets its new text from the edit.
+    .filter(({ name }) => changed?.kind !== "attribute" || changed.name !== name)
     .filter(({ expression }) => {
       const text = code.textAt(expression.range).replace(interpolation, "");
       return expression.kind !== "call" && (namesOldValue(text) || mayConvertUnits(text));
