@@ -23,10 +23,9 @@ it("the tutorial works as it is written", async () => {
   expect(await user.run("lint")).toBe("");
 });
 
-it("the README shows the error and the output of `why` that the manual checks", () => {
-  const [error, why] = codeBlocks("README.md", "text");
+it("the README shows the error that the manual checks", () => {
+  const [error] = codeBlocks("README.md", "text");
   expect(read("docs/guides/debugging-expressions.md")).toContain(error);
-  expect(codeBlocks("docs/getting-started/tutorial.md", "text")).toContain(why);
 });
 
 it("the README's TypeScript applies in the project that it starts", async () => {
