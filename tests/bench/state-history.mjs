@@ -73,7 +73,7 @@ async function measureMemory() {
   for (let serial = 1; serial < versions; serial++)
     writeFileSync(path.join(cwd, `terraform.tfstate.${serial}.backup`), stateAt(serial));
   for (const rest of ["-limit=1", "-limit=all", "-limit=all terraform_data.r0", "-limit=all output.build"]) {
-    const { mib, cpuSeconds } = await run(`state history ${rest}`, cwd, {}, /^Read \d+ entr/m);
+    const { mib, cpuSeconds } = await run(`state history ${rest}`, cwd, {}, /^This history goes back/m);
     console.log(`${versions} versions, ${rest}: ${mib.toFixed(0)} MiB, ${cpuSeconds.toFixed(1)} processor seconds`);
     if (mib > mostMib) process.exitCode = 2;
   }

@@ -131,14 +131,14 @@ describe("the summary", () => {
             triggers_replace can't be changed in place
               main.tf:5  triggers_replace = var.round
             causes 3 more changes:
-                ~ 3 terraform_data.user: input (known after apply)
+                ~ 3 instances of terraform_data.user: input (known after apply)
       -/+ terraform_data.secret: triggers_replace (sensitive value)
             triggers_replace can't be changed in place
               main.tf:17
 
       Update (2)
         main.tf:1  variable "round"
-          ~ 2 module.app.terraform_data.config: input.policy.Round 1 → 2, input.script line 3 1 → 2
+          ~ 2 instances of module.app.terraform_data.config: input.policy.Round 1 → 2, input.script line 3 1 → 2
 
       Also: 1 output change.
 

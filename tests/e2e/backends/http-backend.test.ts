@@ -41,7 +41,7 @@ const terraform: Tool = (here, argv, options = {}) =>
 
 async function mustRun(tool: Tool, here: Sandbox, argv: readonly string[], options?: RunOptions) {
   const result = await tool(here, argv, options);
-  const stderr = result.stderr.replace(/^\nTo restore the previous state, run:\n.*\n.*\n$/, "");
+  const stderr = result.stderr.replace(/^\nTo undo this change of the state, run:\n.*\n.*\n$/, "");
   expect({ ...result, stderr }).toMatchObject({ code: 0, stderr: "" });
   return result.stdout;
 }

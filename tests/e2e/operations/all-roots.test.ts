@@ -61,7 +61,9 @@ it("links roots through a remote backend, and applies nothing if a state is unre
   });
   await box.run(["init", "-all"]);
   server.refusals.set("GET", 403);
-  expect((await box.run(["apply", "-all", "-auto-approve"])).stdout).toContain("Not planned, because a has no plan.");
+  expect((await box.run(["apply", "-all", "-auto-approve"])).stdout).toContain(
+    "Not planned, because a has no plan that can be applied.",
+  );
   expect(server.states.size).toBe(0);
   server.refusals.clear();
   await box.run(["apply", "-all", "-auto-approve"]);

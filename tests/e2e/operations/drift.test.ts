@@ -130,7 +130,7 @@ Changed outside, and left for you to keep or undo:
       To ignore it, add to main.tf:5: lifecycle { ignore_changes = [kind] }
       That also applies to dev.tfvars.
 
-Add -write to edit 1 file and keep 1 change. 1 change is left.
+Add -write to edit 1 file and keep 1 change. 1 change is left for you to decide.
 `,
     });
     const document = JSON.parse(await box.succeed("drift -var-file=prod.tfvars -write -json acme_item.app"));

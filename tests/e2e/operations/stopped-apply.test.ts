@@ -16,7 +16,8 @@ resource "terraform_data" "dns" { input = terraform_data.server.id }
 resource "terraform_data" "other" { input = var.v }
 `;
 const lost = "Destroyed and not created again: terraform_data.server.";
-const counts = "The apply has stopped. Changes: 1 done, 1 failed, 2 skipped.";
+const counts =
+  "The apply has stopped. Changes: 1 done, 1 failed, 2 skipped. Skipped: terraform_data.dns, terraform_data.server.";
 
 async function afterApply(files: Record<string, string>, flags: string, next: string) {
   const box = sandbox(files);

@@ -28,7 +28,7 @@ Replace (1)
         main.tf:3  triggers_replace = var.round
         -var sets round
       causes 4 more changes:
-          ~ 4 module.app.terraform_data.item: input (known after apply)
+          ~ 4 instances of module.app.terraform_data.item: input (known after apply)
 `;
 
 async function initialized(): Promise<Sandbox> {

@@ -133,7 +133,7 @@ describe("a run that is killed", () => {
     await killedWhileCreating(box, "old");
     const refused = await box.run(["apply", "-no-color", "old"]);
     expect(refused.stdout + refused.stderr).toContain("These objects may have been created");
-    expect(refused.stdout + refused.stderr).not.toContain("have been added to the state");
+    expect(refused.stdout + refused.stderr).not.toContain("has recovered those changes");
     expect(refused.stderr).toContain("Saved plan is stale");
     box.write({ "main.tf": before + sleeper.replace("60s", "0s") });
     await box.run(["state", "recover", "-discard", "time_sleep.s"]);

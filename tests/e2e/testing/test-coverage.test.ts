@@ -33,8 +33,10 @@ describe("test -coverage", () => {
       ...plain,
       stdout: `${plain.stdout}
 Coverage: 3 of 5 parts reached (60%)
-  .: 3 of 5 parts reached (60%)
+The parts are resources, data sources, module calls, loops, both sides of each conditional, and the failure of each validation or condition.
+  The tested module: 3 of 5 parts reached (60%)
     main.tf:8:1: terraform_data.backup had no instance
+    1 part is inside other code that was not reached
 `,
     });
   });
@@ -167,7 +169,7 @@ Coverage: 3 of 5 parts reached (60%)
     await box.run(["-chdir=app", "init"]);
     const { stdout, stderr } = await box.run(["-chdir=app", "test", "-coverage"]);
     expect(stdout, stderr).toContain(
-      "  .: 1 of 1 part reached (100%)\nNot measured: ../shared, more.tf.ts, the template of main.tf:2\n",
+      "  The tested module: 1 of 1 part reached (100%)\nNot measured: ../shared, more.tf.ts, the template of main.tf:2\n",
     );
   });
 

@@ -67,7 +67,7 @@ describe("landform upgrade NAME", () => {
         main.tf:3  module.app: "~> 1.0" -> "~> 2.0"
         versions.tf:3  example.com/acme/cloud: "~> 1.0" -> "~> 2.0"
         main.tf:1  module.app: zone = "a"
-            keeps module.app.terraform_data.it
+            This argument prevents the loss of module.app.terraform_data.it
         .terraform.lock.hcl  the new releases are locked
 
       The upgrade changes:

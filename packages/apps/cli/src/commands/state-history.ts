@@ -9,6 +9,7 @@ import { checkAddress, type Extent, readHistory, type Selection, selectionIn } f
 import { reportNoState } from "../read-state.js";
 import type { EntryDocument } from "../views/history-document.js";
 import {
+  diffAdvice,
   entryText,
   mayCountRefreshes,
   notesText,
@@ -81,23 +82,24 @@ async function showHistory(context: CommandContext, reader: VersionReader, reque
     terminal.out(`${noChangeText(reader, address, selection)}\n`);
   terminal.out(notesText(entries.flatMap(({ changes }) => changes ?? [])));
   if (explainsCounts) terminal.out(`${refreshNote}\n`);
-  terminal.out(`${extentText(extent, limit, softDeleted)}\n${restoreText(context.dialect)}\n`);
+  terminal.out(`${extentText(extent, limit, softDeleted)}\n`);
+  if (address === undefined) terminal.out(`${diffAdvice(context.dialect)}\n`);
+  terminal.out(`${restoreText(context.dialect)}\n`);
   return 0;
 }
 
-const startText =
-  "That is the oldest stored version: the state's first write, unless older versions have expired or were not kept.";
+const startText = "No older version of the state is stored.";
 
 function extentText({ searched, complete, reached }: Extent, limit: Limit, softDeleted: string | undefined): string {
   const since = limit.since && `since ${timeText(limit.since.toISOString())}`;
   if (reached === null) return `The state has not changed ${since}.`;
-  const read = `Read ${searched} ${searched === 1 ? "entry" : "entries"}, back to ${versionText(reached)}.`;
+  const read = `This history goes back to ${versionText(reached)}.`;
   if (complete) return `${read}\n${softDeleted ?? startText}`;
-  if (since !== undefined && searched < limit.entries) return `${read}\nThere is no other entry ${since}.`;
+  if (since !== undefined && searched < limit.entries) return `${read}\nThe state has no other version ${since}.`;
   return `${read}\nTo go further, add -limit=${searched * 5} or -limit=all.`;
 }
 
 function noChangeText({ current }: VersionReader, address: string, { has }: Selection): string {
   const isKnown = current.contents.entries.values().some(has);
-  return `No entry has changed ${escapeLine(address)}${isKnown ? "" : ", which is not in the state"}.`;
+  return `No version in this history has changed ${escapeLine(address)}${isKnown ? "" : ", which is not in the state"}.`;
 }

@@ -4,7 +4,7 @@ import type { Command } from "../command.js";
 import { lockActionFlags, lockActionOf, lockActionOptions } from "../operations/lock-action.js";
 import { projectOptions } from "../project-options.js";
 import { showLockHolder } from "../views/lock-wait.js";
-import { changeText, freezeNote, locksDocument } from "../views/locks-view.js";
+import { changeText, lockAdvice, locksDocument } from "../views/locks-view.js";
 import { report } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
 
@@ -42,7 +42,7 @@ export const stateLocks: Command = {
     const entry = { root, workspace: project.workspace, name: root, change };
     if (parsed.flags.json) terminal.out(locksDocument([entry], Date.now()));
     else if (change !== undefined)
-      terminal.out(`State: ${changeText(change, action, Date.now())}${freezeNote([change], action)}`);
+      terminal.out(`State: ${changeText(change, action, Date.now())}${lockAdvice([change], action)}`);
     return change === undefined ? 1 : 0;
   },
 };

@@ -130,7 +130,7 @@ function show(
   const { recoverable, objects, unknown } = value;
   const heading = session.declinesRecovery
     ? "The state lacks the changes of these objects. With recovery = false a plan may miss them, so add them now:"
-    : "The next plan or apply adds the changes of these objects to the state:";
+    : "An interrupted apply finished its changes to these objects, but did not save them in the state. The next plan or apply saves them by itself:";
   const paragraphs = [
     ...listed(heading, recoverable),
     ...(objects.length === 0
@@ -174,7 +174,9 @@ function show(
 function nextSteps({ recoverable, objects, unknown }: PendingRecovery, command: string): readonly string[] {
   const step = (purpose: string, args: string): string => `${purpose}\n  ${command} ${args}`;
   const canAdopt = recoverable.length > 0 || objects.some(({ conflict }) => conflict === undefined);
-  const steps = canAdopt ? [step("To add the recorded changes to the state now:", "state recover -adopt")] : [];
+  const steps = canAdopt
+    ? [step("To save the recorded changes in the state now, which changes no infrastructure:", "state recover -adopt")]
+    : [];
   if (objects.length + unknown.length > 0)
     steps.push(
       step(

@@ -8,7 +8,7 @@ const steps: Readonly<Record<AdoptProgress["step"], readonly [string, string]>> 
   states: ["Reading the states of other roots", "roots"],
   list: ["Listing objects", "types"],
   read: ["Reading objects", "objects"],
-  prune: ["Finding the arguments that matter", "objects"],
+  prune: ["Leaving out arguments that the code does not need", "objects"],
   plan: ["Planning the result", "objects"],
 };
 

@@ -62,9 +62,13 @@ export function mayCountRefreshes({ changes }: EntryDocument): boolean {
 export const refreshNote =
   'An object also counts as "changed" if a run has only refreshed its stored values, so an apply may have reported fewer.';
 
+export function diffAdvice(dialect: Dialect): string {
+  return `To see what differs between two versions, run "${commandOf(dialect)} state diff FROM TO" with their serials.`;
+}
+
 /** `options` select the root. */
 export function restoreText(dialect: Dialect, options = ""): string {
-  return `To go back to a version, run "${commandOf(dialect)} state recover ${options}-restore=VERSION" with its serial or ID.`;
+  return `To go back to a version of the whole state, run "${commandOf(dialect)} state recover ${options}-restore=VERSION" with its serial, or the ID in parentheses. That changes no infrastructure.`;
 }
 
 /** As in `serial 7 of 2026-03-02 09:15:04 UTC (ID)`. */

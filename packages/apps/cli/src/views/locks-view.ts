@@ -51,14 +51,21 @@ export function locksText(locks: readonly WorkspaceLock[], action: LockAction, n
     ...(failed.length === 0 ? [] : [`${failureLabels[action.kind]}: ${failed.join(", ")}\n`]),
   ];
   const changes = locks.flatMap(({ change }) => change ?? []);
-  return [...entries, ...summary, freezeNote(changes, action)].join("");
+  return [...entries, ...summary, lockAdvice(changes, action)].join("");
 }
 
-/** What a new freeze means, or nothing. */
-export function freezeNote(changes: readonly LockChange[], action: LockAction): string {
-  return action.kind === "freeze" && changes.some(({ isChanged }) => isChanged)
-    ? "Nobody can apply to a frozen state, and a plan works with -lock=false. A freeze does not expire: to end it, run this command with -thaw instead of -freeze.\n"
+/** What to do about the locks and freezes that are held, or nothing. */
+export function lockAdvice(changes: readonly LockChange[], action: LockAction): string {
+  const unlocking = changes.some(({ lock }) => lock.kind === "locked")
+    ? 'If you are sure that the run which holds a lock has ended, release it with "force-unlock ID" in that root module and workspace.\n'
     : "";
+  return unlocking + freezeNote(changes, action);
+}
+
+function freezeNote(changes: readonly LockChange[], action: LockAction): string {
+  if (action.kind === "thaw" || !changes.some(({ lock }) => lock.kind === "frozen")) return "";
+  const option = action.kind === "freeze" ? "-thaw instead of -freeze" : "-thaw";
+  return `A freeze is a lock that someone has set on purpose, to stop all applies. Plans work with -lock=false. It does not expire: to end it, run this command with ${option}.\n`;
 }
 
 const countedAs: Readonly<Record<StateLock["kind"], string>> = {

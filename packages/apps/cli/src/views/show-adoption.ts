@@ -131,7 +131,7 @@ function writtenParagraphs(
   const commands = importCommands.map(({ address, id }) => importCommand(address, id, dialect));
   const verdict =
     changing.length === 0
-      ? "Every adopted object is imported unchanged."
+      ? "Every adopted object is imported unchanged. They are not in the state yet: review the new code, and then plan and apply it."
       : `${formatCount(objects.length - changing.length)} of ${formatCount(objects.length)} adopted objects are imported unchanged.`;
   return [
     files.length > 0 ? [`Wrote ${files.join(" and ")}.`] : [],

@@ -34,7 +34,9 @@ export function comparisonMarkdown(comparison: Comparison): string {
     // Unlike a fence, indentation cannot be ended by the text inside.
     lines.length === 0 ? "" : `\n\n${lines.map((line) => `${indent}    ${line}`).join("\n")}`;
   const items = comparison.environments.map((each) => {
-    const head = `- **${verdictWords[each.verdict]}** ${markdownCode(each.name)}: ${markdownProse(escapeLine(remarkOn(each) + evidenceOf(each)))}`;
+    const evidence = evidenceOf(each).trim();
+    const remark = markdownProse(escapeLine(remarkOn(each))) + (evidence && ` ${markdownCode(evidence)}`);
+    const head = `- **${verdictWords[each.verdict]}** ${markdownCode(each.name)}: ${remark}`;
     return head + code(detailLines(each), "  ");
   });
   const sections = closingSections(comparison).map(({ title, lines }) => markdownProse(title) + code(lines, ""));

@@ -9,13 +9,26 @@ export function showCoverage(context: ViewContext, coverage: Coverage, hasFailur
   context.jsonLog?.line(coverageLine(coverage));
   if (!showsText(context)) return;
   const directories = byDirectory(coverage).flatMap(({ directory, parts }) => [
-    `  ${directory}: ${figure(countParts(parts))}`,
-    ...parts.filter(({ isOutermostMiss }) => isOutermostMiss).map((part) => `    ${missText(part)}`),
+    `  ${directory === "." ? "The tested module" : directory}: ${figure(countParts(parts))}`,
+    ...missLines(parts).map((line) => `    ${line}`),
   ]);
   const unmeasured = coverage.unmeasured.length === 0 ? [] : [`Not measured: ${coverage.unmeasured.join(", ")}`];
   const caveat = hasFailures ? ["Only the runs that passed are counted."] : [];
-  const lines = [heading(coverage), ...caveat, ...directories, ...unmeasured];
+  const lines = [heading(coverage), partsNote, ...caveat, ...directories, ...unmeasured];
   context.terminal.out(`\n${lines.map(escapeLine).join("\n")}\n`);
+}
+
+const partsNote =
+  "The parts are resources, data sources, module calls, loops, both sides of each conditional, and the failure of each validation or condition.";
+
+function missLines(parts: readonly CoveredPart[]): readonly string[] {
+  const inner = parts.filter(({ isReached, isOutermostMiss }) => !isReached && !isOutermostMiss).length;
+  return [
+    ...parts.filter(({ isOutermostMiss }) => isOutermostMiss).map(missText),
+    ...(inner === 0
+      ? []
+      : [`${inner} ${inner === 1 ? "part is" : "parts are"} inside other code that was not reached`]),
+  ];
 }
 
 function byDirectory({

@@ -107,7 +107,8 @@ function driftText(
   const edits = isWritten
     ? `Edited ${count(files.length, "file")} to keep ${count(kept.length, "change")}. ${next}`
     : `Add -write to edit ${count(files.length, "file")} and keep ${count(kept.length, "change")}.`;
-  const rest = left.length === 0 ? [] : [`${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left.`];
+  const rest = `${count(left.length, "change")} ${left.length === 1 ? "is" : "are"} left for you to decide.`;
+  const closing = [kept.length > 0 ? edits : "No file was edited.", ...(left.length > 0 ? [rest] : [])];
   return [
     ...section(
       `Changed outside. To keep these changes, the code ${isWritten ? "now has" : "needs"} the edits below:`,
@@ -117,7 +118,7 @@ function driftText(
     ...ignored,
     ...section("Changed outside, and left for you to keep or undo:", left),
     ...(pending.length > 0 ? [pendingText(pending)] : []),
-    `${style.bold([...(kept.length > 0 ? [edits] : []), ...rest].join(" "))}\n`,
+    `${style.bold(closing.join(" "))}\n`,
   ].join("\n");
 }
 

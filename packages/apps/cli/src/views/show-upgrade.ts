@@ -80,7 +80,9 @@ function editSections(upgrade: Upgrade): readonly Section[] {
     upgrade.suggestedArguments.filter((each) => each.reason === reason).flatMap(suggestionLines);
   return [
     {
-      heading: upgrade.isWritten ? "These edits were made:" : "With -write, these edits are made:",
+      heading: upgrade.isWritten
+        ? "These edits were made:"
+        : "No file has been changed. With -write, these edits are made:",
       lines: editLines(upgrade),
     },
     { heading: "Repair these by hand, and run the command again:", lines: upgrade.repairs.flatMap(repairLines) },
@@ -201,7 +203,8 @@ function placeText({ file, line, block }: KeptArgument | SuggestedArgument): str
 
 function argumentLines(argument: KeptArgument): readonly string[] {
   const { name, value, keeps } = argument;
-  const kept = keeps.length === 0 ? [] : [`    keeps ${abridge(keeps, mostNames).join(", ")}`];
+  const kept =
+    keeps.length === 0 ? [] : [`    This argument prevents the loss of ${abridge(keeps, mostNames).join(", ")}`];
   return [`${placeText(argument)}: ${oneLine(`${name} = ${value}`)}`, ...kept];
 }
 
@@ -263,16 +266,16 @@ function pendingLines(changes: readonly UpgradeChange[]): readonly string[] {
   ];
 }
 
-function verdictText({ verdict, environments, repairs, changes, pendingChanges }: Upgrade): string {
+function verdictText(upgrade: Upgrade): string {
+  const { verdict, environments, repairs, changes, pendingChanges } = upgrade;
+  const edits = upgrade.keptArguments.length + upgrade.movedBlocks.length === 0 ? "" : " and the listed edits";
   const losses = [...changes, ...pendingChanges].filter(isLoss).length;
   const own = changes.length === 0 ? " The upgrade itself changes nothing." : "";
   const worst = environments.filter((each) => each.verdict === verdict).map(({ name }) => name);
   switch (verdict) {
     case "no_change":
       if (environments.length === 0) return "no change. No environment uses a changed file.";
-      return environments.length === 1
-        ? "no change. The plan is empty."
-        : `no change. All ${environments.length} plans are empty.`;
+      return `no change. With the new releases${edits}, ${environments.length === 1 ? "the plan is" : `all ${environments.length} plans are`} empty.`;
     case "updates":
       return `updates only. No object is replaced or destroyed.${own}`;
     case "unchecked":

@@ -21,14 +21,14 @@ export function consequencesTitle({ consequences }: ChangeGroup): string {
   return `causes ${counted(countItems(consequences), "more change")}`;
 }
 
-/** What a harmless heading must add if destructive changes stand below it: `, leading to Replace (2)`. */
+/** What a heading must add if destructive changes stand below it: `, leading to Replace (2)`. */
 export function leadingTo(heading: ItemKind, groups: readonly ChangeGroup[]): string {
   const below = groups.flatMap(({ consequences }) => consequences).filter(({ kind }) => isDestructive(kind));
   const titles = Array.from(
     Map.groupBy(below, ({ kind }) => kind),
-    ([kind, alike]) => `${itemKinds[kind].title} (${formatCount(countItems(alike))})`,
+    ([kind, alike]) => `${itemKinds[kind].title} (${formatCount(countItems(alike))}${kind === heading ? " more" : ""})`,
   );
-  return isDestructive(heading) || titles.length === 0 ? "" : `, leading to ${titles.join(" and ")}`;
+  return titles.length === 0 ? "" : `, leading to ${titles.join(" and ")}`;
 }
 
 /** The consequences of a group. Every destructive block is named. `code` marks up an address or an attribute. */

@@ -93,9 +93,12 @@ it("pairs elements by the values that stay known", () => {
 
 it("groups instances only for the changes that they share", () => {
   const instance = (index) => edit({ image: 1, replicas: 3 }, { image: 2, replicas: index === 2 ? 0 : 3 });
-  expect(linesOf(...times(3, instance))).toEqual(["2 a.b: v.image 1 → 2", "a.b[2]: v.image 1 → 2, v.replicas 3 → 0"]);
+  expect(linesOf(...times(3, instance))).toEqual([
+    "2 instances of a.b: v.image 1 → 2",
+    "a.b[2]: v.image 1 → 2, v.replicas 3 → 0",
+  ]);
   expect(linesOf(...times(20, (index) => edit({ a: 1 }, { a: 2, [`k${index}`]: 1 })))[0]).toMatch(
-    /^20 a.b: v.a 1 → 2, v.k0 null → 1 \(in 1 of 20\), /,
+    /^20 instances of a.b: v.a 1 → 2, v.k0 null → 1 \(in 1 of 20\), /,
   );
 });
 

@@ -105,7 +105,8 @@ export function groupName({ kind, items, block }: ChangeGroup, code: (address: s
   const where = module === "" || others.length > 0 ? "" : ` of ${code(module)}`;
   if (blocks > 1)
     return `${counted(items.length, "object")} in ${counted(blocks, "block")}${where}${qualifierOf(items[0])}`;
-  const name = items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
+  const name =
+    items.length === 1 ? code(items[0]?.address ?? block) : `${counted(items.length, "instance")} of ${code(block)}`;
   return items[0]?.isDeleted || (kind === "drift" && items[0]?.change?.change.actions[0] === "delete")
     ? `${name} (deleted)`
     : `${name}${qualifierOf(items[0])}`;

@@ -99,7 +99,7 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
     case "imported":
       return step("an existing object is imported");
     case "tainted":
-      return step("the object is tainted: its creation failed, or it was marked with taint");
+      return step('the object is tainted: its creation failed or was interrupted, or "taint" was run on it');
     case "requested":
       return step("-replace asks for it");
     case "triggered":

@@ -40,18 +40,18 @@ it("starts with the new range of a network, and names each consequence once", as
     "
     Plan: 29 to add, 1 to change, 29 to destroy.
 
-    Replace (1)
+    Replace (1), leading to Replace (28 more)
     -/+ module.vpc.terraform_data.vpc: triggers_replace "10.1.0.0/16" → "10.2.0.0/16"
           triggers_replace can't be changed in place
             vpc/main.tf:3  triggers_replace = var.cidr
           causes 29 more changes:
-            -/+ 28 in module.vpc: 3 terraform_data.database_association, terraform_data.database_route,
-                3 terraform_data.database_subnet (also for triggers_replace[1]), terraform_data.database_table,
+            -/+ 28 in module.vpc: 3 instances of terraform_data.database_association, terraform_data.database_route,
+                3 instances of terraform_data.database_subnet (also for triggers_replace[1]), terraform_data.database_table,
                 terraform_data.default_acl, terraform_data.default_route_table, terraform_data.default_security_group,
-                terraform_data.nat_gateway, 3 terraform_data.private_association, terraform_data.private_route,
-                3 terraform_data.private_subnet (also for triggers_replace[1]), terraform_data.private_table,
-                3 terraform_data.public_association, terraform_data.public_route,
-                3 terraform_data.public_subnet (also for triggers_replace[1]), terraform_data.public_table
+                terraform_data.nat_gateway, 3 instances of terraform_data.private_association, terraform_data.private_route,
+                3 instances of terraform_data.private_subnet (also for triggers_replace[1]), terraform_data.private_table,
+                3 instances of terraform_data.public_association, terraform_data.public_route,
+                3 instances of terraform_data.public_subnet (also for triggers_replace[1]), terraform_data.public_table
               ~ module.vpc.terraform_data.internet_gateway: input (known after apply)
     "
   `);

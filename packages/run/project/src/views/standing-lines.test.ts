@@ -8,6 +8,6 @@ it.each([
   const standing = { notRecreated: [], existTwice: ["a.cert"], done, failed: ["a.user"], skipped: ["a.cert", "a.dns"] };
   expect(standingLines(standing).map(({ message }) => message)).toEqual([
     "Both the old and the new object exist: a.cert.",
-    `The apply has stopped. Changes: ${want}.`,
+    `The apply has stopped. Changes: ${want}. Skipped: a.dns.`,
   ]);
 });

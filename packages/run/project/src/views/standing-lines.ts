@@ -21,21 +21,29 @@ export function standingLines(
     message: `Both the old and the new object exist: ${abridge(existTwice.map(quote), mostAddresses).join(", ")}.`,
     fields: { type: "exist_twice", resources: existTwice },
   };
+  const omitted = skippedWhole(standing).map(quote);
+  const names = omitted.length === 0 ? "" : ` Skipped: ${abridge(omitted, mostAddresses).join(", ")}.`;
   const counts: LogLine = {
     level: "info",
-    message: `The apply has stopped. Changes: ${formatCounts(standing)}.`,
+    message: `The apply has stopped. Changes: ${formatCounts(standing)}.${names}`,
     fields: { type: "apply_stopped", done, failed, skipped },
   };
   return [...(notRecreated.length > 0 ? [lost] : []), ...(existTwice.length > 0 ? [twice] : []), counts];
 }
 
 /** "0 done" would suggest that nothing has changed, so it is left out if a replacement is half done. */
-function formatCounts({ existTwice, done, failed, skipped }: ApplyStanding): string {
+function formatCounts(standing: ApplyStanding): string {
+  const { existTwice, done, failed } = standing;
   const halfDone = new Set(existTwice);
   return [
     ...(done.length > 0 || halfDone.size === 0 ? [`${done.length} done`] : []),
     ...(halfDone.size > 0 ? [`${halfDone.size} half done`] : []),
     `${failed.length} failed`,
-    `${skipped.filter((address) => !halfDone.has(address)).length} skipped`,
+    `${skippedWhole(standing).length} skipped`,
   ].join(", ");
+}
+
+function skippedWhole({ existTwice, skipped }: ApplyStanding): readonly string[] {
+  const halfDone = new Set(existTwice);
+  return skipped.filter((address) => !halfDone.has(address));
 }

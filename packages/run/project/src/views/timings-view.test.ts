@@ -29,13 +29,13 @@ const applied = {
 it("gives the limits of a wide plan, and the time and cause of its brake", () => {
   expect(timingsText(braked)).toMatchInlineSnapshot(`
     "
-    Timings: the plan took 4.0 seconds. Its reads, in seconds:
+    Timings: the plan took 4.0 seconds. It read these types from providers, with times in seconds:
 
        reads      sum   median
          100     30.0     0.25  aws_iam_role
          100     30.0           in all
 
-    With 24 at once, and 10 for one service, these reads need at least 3.0 seconds.
+    Up to 24 reads run in parallel, and 10 for one service, so reading accounts for at least 3.0 seconds of the plan.
     After 1.5 seconds, the plan went back to 10 reads at once: reads became slow, as they do when a service throttles them.
     "
   `);

@@ -66,7 +66,7 @@ function planLines(timings: PlanTimings): readonly string[] {
   if (reads.length === 0) return [headline(timings)];
   const perService = bound.limitPerService === undefined ? "" : `, and ${bound.limitPerService} for one service`;
   return [
-    `${headline(timings)} Its reads, in seconds:`,
+    `${headline(timings)} It read these types from providers, with times in seconds:`,
     "",
     ...table([
       ["reads", "sum", "median", ""],
@@ -74,7 +74,7 @@ function planLines(timings: PlanTimings): readonly string[] {
       [`${total(reads, "count")}`, seconds(total(reads, "sumMs")), "", "in all"],
     ]),
     "",
-    `With ${bound.limit} at once${perService}, these reads need at least ${seconds(bound.leastMs)} seconds.`,
+    `Up to ${bound.limit} reads run in parallel${perService}, so reading accounts for at least ${seconds(bound.leastMs)} seconds of the plan.`,
     ...(brake ? [describeBrake(brake)] : []),
     ...(higherBound ? [describeGain(higherBound, "they")] : []),
   ];
@@ -83,7 +83,8 @@ function planLines(timings: PlanTimings): readonly string[] {
 function applyLines(timings: ApplyTimings): readonly string[] {
   if (timings.chain.length === 0) return [headline(timings)];
   return [
-    `${headline(timings)} This chain ended last:`,
+    `${headline(timings)} That time was set by this chain of dependent changes, the critical path.`,
+    "For each, these are the seconds that it ran, and that it waited for a free slot of -parallelism:",
     "",
     ...table([["ran", "waited", ""], ...chainRows(timings)]),
     ...ruleAdvice(timings, "landform.hcl"),

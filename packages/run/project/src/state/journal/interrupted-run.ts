@@ -15,7 +15,7 @@ export function interrupted(
   const parts: string[] = [];
   if (wasChanged)
     parts.push(
-      "An earlier apply stopped before it could save the state. The changes that it had finished have been added to the state from its journal, the log that an apply writes as it goes.",
+      "An earlier apply stopped before it could save the state. It had logged each change that it finished, and landform has recovered those changes into the state. They need no action from you.",
     );
   const created = open.filter((operation) => mayHaveCreated(operation, state));
   const others = open.filter((operation) => !mayHaveCreated(operation, state));
@@ -26,7 +26,7 @@ export function interrupted(
     );
   if (others.length > 0)
     parts.push(
-      `It is not known how these operations ended, so their objects are read again:\n${listOperations(others)}`,
+      `These operations were still running when the apply stopped. Their objects are in the state, so a plan refreshes them and shows what is left to do:\n${listOperations(others)}`,
     );
   return warning(parts.join("\n\n"), open);
 }

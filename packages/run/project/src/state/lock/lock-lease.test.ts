@@ -59,7 +59,7 @@ describe("a holder that has stopped beating", () => {
     const { warnings, hold } = newRun(lockedServer(61));
     await hold();
     expect(warnings).toEqual([
-      "The state lock seems abandoned: The state is locked by ann@laptop. The run that holds the lock was last seen 61s ago, when it reported that it is still running. It had not begun to change anything, so this run takes the lock over unless that run reports again within 15s.",
+      "The state lock seems abandoned: The state is locked by ann@laptop. The run that holds the lock was last seen 61s ago. It had not begun to change anything, so this run takes the lock over unless that run reports again within 15s.",
       "Took over an expired state lock: The run of ann@laptop that held the lock other stopped reporting that it is still running, and had not begun to change anything. So this run has released that lock, and continues.",
     ]);
   });

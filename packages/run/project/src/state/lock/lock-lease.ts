@@ -47,8 +47,7 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
   return { tryLock, unlock: (id) => locking.unlock(id), ...(holder && { holder: holder.bind(locking) }) };
 }
 
-const activeHolder =
-  "It may have begun to change objects, so its lock does not expire. A lease only frees the lock of a run that goes silent before its first change.";
+const activeHolder = "It may have begun to change objects, so its lock does not expire, however long you wait.";
 const silentHolder = `It has gone silent, but may only be suspended and could still continue. ${activeHolder}`;
 
 type Refusal = Extract<LockAttempt, { kind: "held" }> & { readonly holder: LockInfo };
@@ -98,7 +97,7 @@ function tookOver({ id, who }: LockInfo): Diagnostic {
 }
 
 function lastSeen({ time }: Heartbeat): string {
-  return `The run that holds the lock was last seen ${formatSeconds(Math.max(0, Date.now() - time))} ago, when it reported that it is still running.`;
+  return `The run that holds the lock was last seen ${formatSeconds(Math.max(0, Date.now() - time))} ago.`;
 }
 
 function watching({ who }: LockInfo, last: Heartbeat, waitMs: number): Diagnostic {
