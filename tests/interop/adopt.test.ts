@@ -93,7 +93,8 @@ describe.skipIf(!haveVault || !haveProvider || !haveTerraform)(
           vault_kv_secret.shop_database  data_json
 
         Plan: 6 to import, 0 to add, 0 to change, 0 to destroy.
-        Every adopted object is imported unchanged. They are not in the state yet: review the new code, and then plan and apply it.
+        Every adopted object is imported unchanged.
+        The objects are not in the state yet. Review the new code, and then plan and apply it.
         "
       `);
       expect(box.read("adopted.tf")).toMatchInlineSnapshot(`

@@ -81,7 +81,7 @@ describe("a run that is killed", () => {
     ]);
     expect((await box.run(["state", "recover"])).stdout).toMatch(listed);
     expect((await box.run(["state", "recover", "-adopt"])).stdout).toBe(
-      "Adopted terraform_data.b\nNothing is pending. No record of an interrupted apply was found.\n",
+      "Adopted terraform_data.b\nNothing is pending from an interrupted apply.\n",
     );
     expect([box.read("terraform.tfstate").includes('"name": "b"'), journals(box)]).toEqual([true, []]);
   });

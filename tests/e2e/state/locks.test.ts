@@ -95,6 +95,7 @@ describe("over all roots", () => {
   Age:       2h, since TIME
   Heartbeat: TIME ago (a live run sends one every 5s)
 Roots: 1 locked, 1 not locked.
+If you are sure that the run which holds a lock has ended, release it with "force-unlock ID" in that root module and workspace.
 `,
     );
     expect((await run("state locks -all -json")).locks).toMatchObject([
@@ -152,7 +153,7 @@ describe("a freeze", () => {
     const { box, run } = await oneRoot();
     await run("apply -auto-approve");
     expect(await run("state locks -freeze=INC-1", 0, { env: job })).toMatch(
-      /^State: frozen\nNobody can apply .* -thaw .*\n$/,
+      /^State: frozen\nA freeze is a lock .* -thaw .*\n$/,
     );
     box.write({ "main.tf": `${server.block("app")}${item}output "o" { value = 1 }` });
     const lines = ["plan", "apply -auto-approve", "destroy -auto-approve", "state rm", "taint"];

@@ -40,7 +40,7 @@ describe("commands that change the state by hand", () => {
     const undo = /^ {2}landform (state recover .*)$/m.exec(stderr)?.[1] ?? "";
     expect((await box.run(undo.split(" "))).stdout).toMatch(/^Added terraform_data.b\nRestored/);
     expect((await box.run(["state", "recover", "-discard"])).stdout).toBe(
-      "Nothing is pending. No record of an interrupted apply was found.\n",
+      "Nothing is pending from an interrupted apply.\n",
     );
     expect((await box.run(["state", "recover", "-discard", "copies"])).stdout).toMatch(/^Discarded copy 2-.*copy 1-/s);
     expect(readdirSync(`${box.directory}/terraform.tfstate.copies`)).toEqual([".gitignore"]);

@@ -48,7 +48,7 @@ The parts are resources, data sources, module calls, loops, both sides of each c
     const box = sandbox({ "main.tf": main, "a.tftest.hcl": failing + files["tests/closed.tftest.hcl"] });
     const { code, stdout } = await box.run(["test", "-coverage-report=new/lcov.info"]);
     expect(code).toBe(1);
-    expect(stdout).toContain("Coverage: 2 of 5 parts reached (40%)\nOnly the runs that passed are counted.\n");
+    expect(stdout).toMatch(/Coverage: 2 of 5 parts reached \(40%\)\n.*\nOnly the runs that passed are counted\.\n/);
     expect(stdout).toContain("the true side was never chosen");
     expect(box.read("new/lcov.info")).toContain("BRH:2\n");
   });
@@ -155,7 +155,7 @@ The parts are resources, data sources, module calls, loops, both sides of each c
     box.write({ "app/main.tf": `module "library" { source = ${source} }\n` });
     await box.run(["-chdir=app", "init"]);
     const { stdout } = await box.run(["-chdir=app", "test", "-coverage"]);
-    expect(stdout).toMatch(/Coverage: 1 of 1 part.*\n {2}\.: 1 of 1 part.*\n$/);
+    expect(stdout).toMatch(/Coverage: 1 of 1 part.*\n.*\n {2}The tested module: 1 of 1 part.*\n$/);
   });
 
   it("names programs, templates and modules above the directory in one line", async () => {

@@ -83,7 +83,7 @@ async function showHistory(context: CommandContext, reader: VersionReader, reque
   terminal.out(notesText(entries.flatMap(({ changes }) => changes ?? [])));
   if (explainsCounts) terminal.out(`${refreshNote}\n`);
   terminal.out(`${extentText(extent, limit, softDeleted)}\n`);
-  if (address === undefined) terminal.out(`${diffAdvice(context.dialect)}\n`);
+  if (address === undefined && extent.searched > 1) terminal.out(`${diffAdvice(context.dialect)}\n`);
   terminal.out(`${restoreText(context.dialect)}\n`);
   return 0;
 }

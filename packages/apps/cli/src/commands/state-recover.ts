@@ -229,7 +229,7 @@ function showDiscarded(context: CommandContext, recovered: readonly string[], di
   for (const line of lines.length === 0 ? [nothing] : lines) showMessage(context, sentence(line));
 }
 
-const nothing = "Nothing is pending. No record of an interrupted apply was found.";
+const nothing = "Nothing is pending from an interrupted apply.";
 
 function listed(heading: string, items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : [[heading, ...items.map((item) => `  - ${item}`)].join("\n")];

@@ -56,7 +56,8 @@ export function locksText(locks: readonly WorkspaceLock[], action: LockAction, n
 
 /** What to do about the locks and freezes that are held, or nothing. */
 export function lockAdvice(changes: readonly LockChange[], action: LockAction): string {
-  const unlocking = changes.some(({ lock }) => lock.kind === "locked")
+  // A lock with a heartbeat is a run's, and outlives it. Others may be a person's, or end with their process.
+  const unlocking = changes.some(({ lock }) => lock.kind === "locked" && lock.lastHeartbeat !== undefined)
     ? 'If you are sure that the run which holds a lock has ended, release it with "force-unlock ID" in that root module and workspace.\n'
     : "";
   return unlocking + freezeNote(changes, action);
@@ -65,7 +66,7 @@ export function lockAdvice(changes: readonly LockChange[], action: LockAction): 
 function freezeNote(changes: readonly LockChange[], action: LockAction): string {
   if (action.kind === "thaw" || !changes.some(({ lock }) => lock.kind === "frozen")) return "";
   const option = action.kind === "freeze" ? "-thaw instead of -freeze" : "-thaw";
-  return `A freeze is a lock that someone has set on purpose, to stop all applies. Plans work with -lock=false. It does not expire: to end it, run this command with ${option}.\n`;
+  return `A freeze is a lock that someone has set on purpose, to stop all applies. Plans work with -lock=false. It does not expire. Once its reason is gone, run this command with ${option}.\n`;
 }
 
 const countedAs: Readonly<Record<StateLock["kind"], string>> = {

@@ -131,7 +131,7 @@ function writtenParagraphs(
   const commands = importCommands.map(({ address, id }) => importCommand(address, id, dialect));
   const verdict =
     changing.length === 0
-      ? "Every adopted object is imported unchanged. They are not in the state yet: review the new code, and then plan and apply it."
+      ? "Every adopted object is imported unchanged."
       : `${formatCount(objects.length - changing.length)} of ${formatCount(objects.length)} adopted objects are imported unchanged.`;
   return [
     files.length > 0 ? [`Wrote ${files.join(" and ")}.`] : [],
@@ -154,6 +154,7 @@ function writtenParagraphs(
     [
       `Plan: ${plan.import} to import, ${plan.add} to add, ${plan.change} to change, ${plan.destroy} to destroy.`,
       verdict,
+      `The objects are not in the state yet. Review the new code, and ${commands.length === 0 ? "then plan and apply it" : "run the import commands above before you apply"}.`,
     ],
   ];
 }

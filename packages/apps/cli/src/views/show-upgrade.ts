@@ -266,16 +266,20 @@ function pendingLines(changes: readonly UpgradeChange[]): readonly string[] {
   ];
 }
 
+function plannedWith({ releases, keptArguments, movedBlocks }: Upgrade): string {
+  const edits = keptArguments.length + movedBlocks.length === 0 ? "" : " and the listed edits";
+  return `the ${releases.length === 0 ? "present" : "new"} releases${edits}`;
+}
+
 function verdictText(upgrade: Upgrade): string {
   const { verdict, environments, repairs, changes, pendingChanges } = upgrade;
-  const edits = upgrade.keptArguments.length + upgrade.movedBlocks.length === 0 ? "" : " and the listed edits";
   const losses = [...changes, ...pendingChanges].filter(isLoss).length;
   const own = changes.length === 0 ? " The upgrade itself changes nothing." : "";
   const worst = environments.filter((each) => each.verdict === verdict).map(({ name }) => name);
   switch (verdict) {
     case "no_change":
       if (environments.length === 0) return "no change. No environment uses a changed file.";
-      return `no change. With the new releases${edits}, ${environments.length === 1 ? "the plan is" : `all ${environments.length} plans are`} empty.`;
+      return `no change. With ${plannedWith(upgrade)}, ${environments.length === 1 ? "the plan is" : `all ${environments.length} plans are`} empty.`;
     case "updates":
       return `updates only. No object is replaced or destroyed.${own}`;
     case "unchecked":

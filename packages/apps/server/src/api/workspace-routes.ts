@@ -171,6 +171,8 @@ async function update(request: WorkspaceCall): Promise<Response> {
   const configure = async (transaction: Transaction): Promise<Workspace> => {
     // Another request may have changed the workspace since this one read it, and its changes must stay.
     const present = await workspaceForUpdate(transaction, workspace.id);
+    if (movedTo !== undefined && ![workspace.projectId, movedTo].includes(present.projectId))
+      throw new RequestError(409, "The workspace has just been moved to another project. Check it, and try again.");
     const projectId = movedTo ?? present.projectId;
     const settings = await readSettings(transaction, request, { ...present, projectId }, given, present);
     return configureWorkspace(transaction, present, { ...settings, projectId });

@@ -76,14 +76,14 @@ function planLines(timings: PlanTimings): readonly string[] {
     "",
     `Up to ${bound.limit} reads run in parallel${perService}, so reading accounts for at least ${seconds(bound.leastMs)} seconds of the plan.`,
     ...(brake ? [describeBrake(brake)] : []),
-    ...(higherBound ? [describeGain(higherBound, "they")] : []),
+    ...(higherBound ? [describeGain(higherBound, "the reads")] : []),
   ];
 }
 
 function applyLines(timings: ApplyTimings): readonly string[] {
   if (timings.chain.length === 0) return [headline(timings)];
   return [
-    `${headline(timings)} That time was set by this chain of dependent changes, the critical path.`,
+    `${headline(timings)} Below are the change that ended last, and the chain of changes that it depended on.`,
     "For each, these are the seconds that it ran, and that it waited for a free slot of -parallelism:",
     "",
     ...table([["ran", "waited", ""], ...chainRows(timings)]),

@@ -15,7 +15,7 @@ export function interrupted(
   const parts: string[] = [];
   if (wasChanged)
     parts.push(
-      "An earlier apply stopped before it could save the state. It had logged each change that it finished, and landform has recovered those changes into the state. They need no action from you.",
+      "An earlier apply stopped before it could save the state. It had logged each change that it finished, and this command has recovered those changes from that log.",
     );
   const created = open.filter((operation) => mayHaveCreated(operation, state));
   const others = open.filter((operation) => !mayHaveCreated(operation, state));
@@ -26,7 +26,7 @@ export function interrupted(
     );
   if (others.length > 0)
     parts.push(
-      `These operations were still running when the apply stopped. Their objects are in the state, so a plan refreshes them and shows what is left to do:\n${listOperations(others)}`,
+      `These operations were still running when the apply stopped. A plan that refreshes their objects shows what is left to do:\n${listOperations(others)}`,
     );
   return warning(parts.join("\n\n"), open);
 }

@@ -83,7 +83,7 @@ async function takeOver(
 async function findObjection(holder: LockInfo, sideObjects: SideObjects): Promise<string | undefined> {
   const stored = await sideObjects.get(heartbeatName);
   if (stored.kind !== "done")
-    return `Its heartbeat, which shows whether it is still running, could not be read: ${stored.message}\n${activeHolder}`;
+    return `Its heartbeat, which shows whether it is still running, could not be read: ${stored.message}\nIt may have begun to change objects, so this run has left its lock in place.`;
   return decodeHeartbeat(stored.value, holder)?.mayHaveBegun === true ? activeHolder : undefined;
 }
 
