@@ -27,7 +27,7 @@ it("ends the output of plans and applies, as text and as JSON", async () => {
   expect(report).toMatch(chainText);
   expect(report).not.toContain("a value");
   expect(await run("plan -no-color -timings")).toMatch(
-    /reads +sum +median\n +2 .* terraform_data\n.*in all\n\nWith 10 at/,
+    /reads +sum +median\n +2 .* terraform_data\n.*in all\n\nUp to 10 reads/,
   );
 
   const [planned, destroyed] = timingsIn(await run("destroy -auto-approve -json -timings"));

@@ -100,7 +100,9 @@ describe.skipIf(!havePostgres)(`the page of a run (${withoutPostgres})`, () => {
     await server.api("POST", `/runs/${failed}/actions/apply`, { attempt });
     expect(await server.settled(failed)).toMatchObject({ status: "errored" });
     const afterFailure = await page(`${workspace.name}/runs/${failed}`);
-    expect(textOf(afterFailure)).toMatch(/Changes: 2 done, 1 failed, 3 skipped\. 2 of 6 done, 1 failed/);
+    expect(textOf(afterFailure)).toMatch(
+      /Changes: 2 done, 1 failed, 3 skipped\. Skipped: .*node\[2\].*\. 2 of 6 done, 1 failed/,
+    );
     expect(rowsOf(afterFailure)).toEqual([
       "node[1] 2 of 3 Replace Failed after it was replaced",
       "health[1] 2 of 3 Replace Half done The old one is destroyed",

@@ -72,7 +72,9 @@ it("says where an aborted apply stands", async () => {
     failed: [],
     skipped: ["terraform_data.a"],
   });
-  expect(output).toMatch(/Error: .*not created again: terraform_data\.a\.\n.*0 done, 0 failed, 1 skipped\.\n$/s);
+  expect(output).toMatch(
+    /Error: .*not created again: terraform_data\.a\.\n.*0 done, 0 failed, 1 skipped\. Skipped: terraform_data\.a\.\n$/s,
+  );
 });
 
 it("an abort lists once the objects that may exist, with their roots", async () => {

@@ -220,7 +220,7 @@ describe("the journal of an unsaved apply", () => {
   it.each([
     { last: "the request", lines: 2, deposed: 0, says: "may have been created" },
     { last: "the deposed object", lines: 3, deposed: 0, says: "may have been created" },
-    { last: "the new object", lines: 4, deposed: 1, says: "read again" },
+    { last: "the new object", lines: 4, deposed: 1, says: "still running when the apply stopped" },
   ])("recovers a create_before_destroy replacement that ends after $last", async ({ lines, deposed, says }) => {
     const source = (version: number) =>
       `resource "terraform_data" "a" {\ntriggers_replace = ${version}\nlifecycle { create_before_destroy = true }\n}`;
