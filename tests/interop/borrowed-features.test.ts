@@ -13,7 +13,8 @@ for (const { seeds, tags } of seedGroups(["1"], ["2", "3"]))
     { tags },
     async () => {
       const env = { LANDFORM_TERRAFORM_1_15, LANDFORM_TEST_MIRROR, ...(LANDFORM_DEV && { LANDFORM_DEV }) };
-      const { stdout, stderr } = await sandbox().run([script, ...seeds], { program: process.execPath, env });
+      const range = `${seeds[0]}-${seeds.at(-1)}`;
+      const { stdout, stderr } = await sandbox().run([script, range], { program: process.execPath, env });
       expect(stdout + stderr).toBe(`${seeds.length} of ${seeds.length} configurations meet all three conditions.\n`);
     },
   );
