@@ -178,7 +178,7 @@ export class CopyHistory {
     const code = await main(["node", "landform", ...command.split(" ")], env, { openTerminal });
     this.log.push(`$ ${command}\n${output}`);
     assert.equal(code, wanted, `${command}: ${output}`);
-    const id = /previous state, run:\s.*-restore=(\S+)/.exec(output)?.[1];
+    const id = /change of the state, run:\s.*-restore=(\S+)/.exec(output)?.[1];
     if (id === undefined) return output;
     this.#created.set(id, Date.now());
     for (const [old, edits] of this.#old) this.#old.set(old, edits + 1);
