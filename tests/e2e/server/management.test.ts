@@ -204,6 +204,24 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     expect(relationships.project.data.id).toBe(project);
   });
 
+  it("refuses a move of a workspace that another move has overtaken", async () => {
+    const [first, second] = await Promise.all(
+      ["first-move", "second-move"].map((name) => create("/organizations/default/projects", { name })),
+    );
+    const route = `/workspaces/${(await server.workspace()).id}`;
+    server.sql(`
+      CREATE FUNCTION slow_move() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(5); RETURN NULL; END';
+      CREATE TRIGGER slow_move AFTER UPDATE OF project_id ON workspaces
+        FOR EACH ROW WHEN (NEW.project_id = '${first}') EXECUTE FUNCTION slow_move()`);
+    onTestFinished(() => void server.sql("DROP FUNCTION slow_move CASCADE"));
+    const moving = server.api("PATCH", route, resource({}, { project: first }));
+    const waits = "SELECT wait_event FROM pg_stat_activity WHERE datname = current_database()";
+    await expect.poll(() => server.sql(waits)).toContain("PgSleep");
+    await expect(server.api("PATCH", route, resource({}, { project: second }))).rejects.toThrow(/409.*just been moved/);
+    await moving;
+    expect((await server.api("GET", route)).relationships.project.data.id).toBe(first);
+  });
+
   it("passes an execution mode and tags down, until a workspace has its own", async () => {
     await create("/organizations", { name: "first", "default-execution-mode": "local" });
     const { data } = resource({ name: "tagged" });
